@@ -111,6 +111,18 @@ class ProblemSets(Course):
             self.assertTrue(explains(made, order))
             precedes = in_time if verdict == "is linearizable" else in_process
             self.assertFalse(any(precedes(b, a) for a, b in itertools.combinations(order, 2)))
+            # The demands of the argument contradict each other, and each is given or follows from those before it.
+            demands = [(made.index(each[:4]), made.index(each[4:8]), each[8]) for each in
+                       re.findall(f"{operation} must come before {operation}, because ([^.]*)", solution.text)]
+            self.assertEqual(bool(demands), verdict != "is linearizable")
+            for i, (first, second, why) in enumerate(demands):
+                known = {each[:2] for each in demands[:i]}
+                if "calls them" in why or "ends before" in why:
+                    self.assertTrue((in_process if "calls" in why or "is not" in verdict else in_time)(first, second), why)
+                else:
+                    self.assertFalse(has_order(made, lambda a, b: (a, b) in known | {(second, first)}), why)
+            if demands:
+                self.assertFalse(has_order(made, lambda a, b: (a, b) in {each[:2] for each in demands}))
         self.assertEqual(len(verdicts), 3)
 
     def test_paxos(self):
@@ -134,6 +146,8 @@ class ProblemSets(Course):
 
     def test_snapshots(self):
         for sheet, solution in self.variants("snapshots"):
+            self.assertLessEqual(set("ABC"), set(sheet.labels))
+            self.assertNotRegex(" ".join(sheet.labels + sheet.figures), "marker|records|transit")
             money = dict(zip("ABC", map(int, sheet.numbers("A has #, B has #, C has #"))))
             channels = {tuple(pair): [] for pair in ("AB", "BA", "BC", "CB")}
             recorded, closed, expected = set(), set(), []

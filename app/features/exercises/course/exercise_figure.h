@@ -21,6 +21,8 @@ public:
     void draw(Drawing& out) const;
     // What the figure shows, in order. Together they are its alternative text.
     [[nodiscard]] Messages sentences() const;
+    // Of a history: the operation at that place, with its process.
+    [[nodiscard]] Message operationWords(std::size_t place) const;
     // Of a solution: what the exercise computes, or the last state of each process.
     [[nodiscard]] ReportTable table() const;
     [[nodiscard]] std::string svgFile() const;
@@ -35,7 +37,6 @@ private:
     [[nodiscard]] ExerciseFigure partOf(Time begin, Time end) const;
     [[nodiscard]] std::vector<ExerciseFigure> partsForPrint() const;
     [[nodiscard]] HistoryLayout barsIn(const Drawing& out) const;
-    [[nodiscard]] Message operationWords(std::size_t place) const;
 
     SolutionPtr solution_;
     Language language_;

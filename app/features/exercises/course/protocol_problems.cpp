@@ -1,6 +1,7 @@
 // Problems on distributed algorithms. Each writes the script of an exercise, which solves and draws it.
 #include <map>
 #include <set>
+#include <utility>
 
 #include "app/features/exercises/course/exercise_figure.h"
 #include "app/features/exercises/course/problem.h"
@@ -99,6 +100,103 @@ bool isLinearizableWithout(std::string script, std::size_t line) {
     return solveExercise("History\n" + script, {}).isLinearizable;
 }
 
+// Derives which operations must precede which, until these demands form a cycle. The history must write no value twice, nor 0.
+class CycleArgument {
+public:
+    CycleArgument(const ExerciseFigure& figure, const std::vector<ClientOperation>& operations, bool keepsRealTime)
+        : figure_(figure), all_(operations) {
+        for (std::size_t a = 0; a < all_.size(); ++a)
+            for (std::size_t b = 0; b < all_.size(); ++b) {
+                if (a < b && all_[a].process == all_[b].process)
+                    demands_[{a, b}] = {Message("%1 calls them in this order", {all_[a].process})};
+                else if (keepsRealTime && all_[a].end <= all_[b].call)
+                    demands_[{a, b}] = {Text("it ends before the other begins")};
+                else if (isWriteFor(a, b) && all_[a].argument == all_[b].result)
+                    demands_[{a, b}] = {Text("the read returns the value of this write")};
+                else if (isWriteFor(b, a) && all_[a].result == "0")
+                    demands_[{a, b}] = {Text("the read returns the initial 0")};
+            }
+    }
+
+    // False if these rules find no cycle.
+    bool write(ReportSection& section) {
+        Steps cycle;
+        do {
+            for (std::size_t each = 0; each < all_.size(); ++each)
+                if (const Steps path = pathOf(each, each); !path.empty() && (cycle.empty() || path.size() < cycle.size()))
+                    cycle = path;
+        } while (cycle.empty() && derive());
+        if (cycle.empty()) return false;
+        Messages lines, names{figure_.operationWords(cycle.front().first)};
+        explain(cycle, lines);
+        for (const Step& step : cycle) names.push_back(figure_.operationWords(step.second));
+        section.details(lines);
+        section.paragraph(Message("No order can follow this cycle: %1.", {joinMessages(names, Text("%1, then %2"))}));
+        return true;
+    }
+
+private:
+    using Step = std::pair<std::size_t, std::size_t>;  // the places of an earlier and a later operation
+    using Steps = std::vector<Step>;
+    struct Demand {
+        Message why;
+        Steps premises{};
+        bool isExplained = false;
+    };
+
+    [[nodiscard]] bool isWriteFor(std::size_t write, std::size_t read) const {
+        return !all_[write].isRead() && all_[read].isRead() && all_[write].key == all_[read].key;
+    }
+
+    // The shortest chain of demands; empty if there is none.
+    [[nodiscard]] Steps pathOf(std::size_t from, std::size_t to) const {
+        std::vector<std::pair<std::size_t, Steps>> reached{{from, {}}};
+        for (std::size_t i = 0; i < reached.size(); ++i)
+            for (const auto& [step, demand] : demands_) {
+                if (step.first != reached[i].first) continue;
+                Steps path = reached[i].second;
+                path.push_back(step);
+                if (step.second == to) return path;
+                if (ranges::none_of(reached, [&](const auto& each) { return each.first == step.second; }))
+                    reached.emplace_back(step.second, path);
+            }
+        return {};
+    }
+
+    // Adds one demand, which follows because no other write comes between a write and a read of its value.
+    bool derive() {
+        for (std::size_t read = 0; read < all_.size(); ++read)
+            for (std::size_t source = 0; source < all_.size(); ++source)
+                for (std::size_t other = 0; other < all_.size(); ++other) {
+                    if (other == source || !isWriteFor(source, read) || !isWriteFor(other, read) ||
+                        all_[source].argument != all_[read].result)
+                        continue;
+                    const Steps toRead = pathOf(other, read), fromSource = pathOf(source, other);
+                    const Step step = toRead.empty() ? Step(read, other) : Step(other, source);
+                    if ((toRead.empty() && fromSource.empty()) || !pathOf(step.first, step.second).empty()) continue;
+                    const Message why("%1 would otherwise overwrite the value before %2",
+                                      {figure_.operationWords(other), figure_.operationWords(read)});
+                    demands_[step] = {why, toRead.empty() ? fromSource : toRead};
+                    return true;
+                }
+        return false;
+    }
+
+    void explain(const Steps& steps, Messages& lines) {
+        for (const Step& step : steps) {
+            Demand& demand = demands_.at(step);
+            if (std::exchange(demand.isExplained, true)) continue;
+            explain(demand.premises, lines);
+            lines.push_back(Message("%1 must come before %2, because %3.",
+                                    {figure_.operationWords(step.first), figure_.operationWords(step.second), demand.why}));
+        }
+    }
+
+    const ExerciseFigure& figure_;
+    const std::vector<ClientOperation>& all_;
+    std::map<Step, Demand> demands_;
+};
+
 }  // namespace
 
 Drawn drawClocks(RandomStream& random, Language language) {
@@ -184,6 +282,9 @@ Drawn drawHistory(RandomStream& random, Language language) {
             made.worked.paragraph(
                 joinSentences({figure.sentences().back(), Message("Without it the history is linearizable. A right answer may "
                                                                   "also name another operation that it contradicts.")}));
+        if (!solution.isLinearizable &&
+            !CycleArgument(figure, solution.exercise.history->operations, !solution.order.empty()).write(made.worked))
+            continue;
         return {std::move(made)};
     }
 }
@@ -257,9 +358,10 @@ Drawn drawSnapshot(RandomStream& random, Language language) {
         Message("The processes A, B and C send each other money, and take a snapshot by Chandy and Lamport's algorithm. Channels "
                 "join A with B and B with C, in both directions, and keep their order. A marker arrives as soon as all that was "
                 "sent before it on its channel has arrived. This happens, line by line:"),
-        {Message("Draw the messages and the markers. Which balance does each process record?"),
+        {Message("Draw the markers in the figure. Which balance does each process record?"),
          Message("Which amounts are recorded as in transit, and on which channels?")});
     made.given.details(lines);
+    made.figure = ExerciseFigure(*solved, true, language).svgElements();
     made.worked.table((*solved)->conclusion.table);
     return {std::move(made)};
 }
