@@ -3,6 +3,7 @@
 LOOM_LABS_IN_FULL=1 gives the Raft labs as many trials as students get.
 """
 import os
+import re
 import sys
 import unittest
 
@@ -106,6 +107,13 @@ class RaftLabs(Course):
 
 
 class SmallAssignments(Course):
+    def test_a_handout_has_the_commands_of_its_lab(self):
+        self.call("course distributed-systems site --no-real")
+        for lab in ("raft-3", "glomers-1"):
+            handout = next((self.folder / "site" / "handouts").glob(f"*{lab}.html")).read_text()
+            self.assertEqual(re.findall(r"clusterloom assignment ([\w-]+)", handout), [lab])
+            self.assertNotIn("clusterloom test -w", handout)
+
     def test_unique_ids(self):
         self.write("class", {"right.lua": DURABLE, "volatile.lua": VOLATILE, "gives-up.lua": VOLATILE + GIVES_UP,
                              "service.lua": """program {services = {"lin-tso"}} function on.generate(m)

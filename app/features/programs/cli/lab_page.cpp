@@ -1,6 +1,7 @@
 // The row written here is read at the top of resources/player/lab.js.
 #include "app/features/programs/cli/lab_page.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "app/common/markdown/markdown.h"
@@ -21,14 +22,29 @@ std::vector<std::string> handoutsOfAssignment(const std::string& name, const Sce
     return handouts;
 }
 
-std::string labTasks(const std::string& skeleton) {
-    for (const auto& [beginning, page] : {std::pair("raft-", "build-raft.md"),
-                                          {"primary-backup", "build-a-primary-backup-store.md"},
-                                          {"sharded-store", "build-a-sharded-store.md"},
-                                          {"glomers-", "solve-gossip-glomers.md"}})
-        if (skeleton.starts_with(beginning) && !embeddedText(assignmentFiles(), skeleton).empty())
-            return markdownHtml(embeddedText(labManualFiles(), page));
-    return {};
+std::string labTasks(const std::string& skeleton, const std::string& name) {
+    struct Tasks {
+        const char *beginning, *page, *example;    // the last is the assignment that the page's commands name
+        std::string_view from = "# ", until = {};  // the headings that bound what concerns the skeleton
+    };
+    constexpr Tasks kTasks[]{{"raft-", "build-raft.md", "raft-1"},
+                             {"primary-backup", "build-a-primary-backup-store.md", "primary-backup"},
+                             {"sharded-store", "build-a-sharded-store.md", "sharded-store"},
+                             {"glomers-", "solve-gossip-glomers.md", "glomers-3a", "## In Lua", "## Differences"}};
+    const auto* tasks = std::ranges::find_if(kTasks, [&](const Tasks& each) { return skeleton.starts_with(each.beginning); });
+    if (tasks == std::end(kTasks) || embeddedText(assignmentFiles(), skeleton).empty()) return {};
+    std::string text(embeddedText(labManualFiles(), tasks->page));
+    if (!tasks->until.empty()) text.erase(text.find(tasks->until));
+    text.erase(0, text.find(tasks->from));
+    if (name == tasks->example || !name.starts_with(tasks->beginning) || embeddedText(assignmentFiles(), name + ".json").empty())
+        return markdownHtml(text);
+    // Tables quote the names of all parts, and only commands have one behind a space or a slash.
+    const std::string_view example = tasks->example;
+    for (std::size_t at = text.find(example); at != std::string::npos; at = text.find(example, at + 1))
+        if (text[at - 1] == ' ' || text[at - 1] == '/') text.replace(at, example.size(), name);
+    // The output that the page shows is that of its example.
+    if (const std::size_t at = text.find("```output"); at != std::string::npos) text.erase(at, text.find("\n```", at) + 4 - at);
+    return markdownHtml(text);
 }
 
 std::string labReference() {
@@ -55,8 +71,8 @@ Result<LivePage> labPage(const GradedAssignment& assignment, const std::string& 
     const Language spoken = language == "zh" ? Language::chinese : Language::english;
     const ScenarioWords words = wordsIn(file, language);
     all.add(words.description, std::filesystem::path(skeleton.run.name).filename().replace_extension(".lua").string(),
-            skeleton.source, hex64(identity.value()), kTestTimeLimit, sources, labTasks(skeleton.run.name), labReference(),
-            *editor, playerPage({}, spoken, {}));
+            skeleton.source, hex64(identity.value()), kTestTimeLimit, sources,
+            labTasks(skeleton.run.name, std::filesystem::path(path).stem()), labReference(), *editor, playerPage({}, spoken, {}));
     const std::string opening =
         pageOpening(words.name, spoken, {"style.css", "prose.css", "lesson.css", "lab.css"}).append(playerFile("lab.html"));
     const std::string closing = pageClosing("lab", playerValue(all), kScripts);

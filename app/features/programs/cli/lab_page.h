@@ -16,8 +16,9 @@ inline constexpr double kTestTimeLimit = 300;  // s; of a test in a page, and th
 // The names of what students get of a built-in assignment: its scenario, its skeleton in Lua, and then the rest.
 std::vector<std::string> handoutsOfAssignment(const std::string& name, const ScenarioFile& file);
 
-// As HTML. The tasks of a built-in assignment with this skeleton; empty for any other.
-std::string labTasks(const std::string& skeleton);
+// As HTML. The tasks of a built-in assignment with this skeleton; empty for any other. Its commands are those of the
+// assignment `name`, if that is a built-in part of the same sequence.
+std::string labTasks(const std::string& skeleton, const std::string& name);
 std::string labReference();
 
 // `path` is the assignment's file or name. `language` is "en" or "zh". `sharedEngine` is EngineInput::shared.

@@ -100,7 +100,7 @@ private:
                 return written;
         // A small lab has its tasks in the comment with which its skeleton begins.
         const std::string_view skeleton = embeddedText(assignmentFiles(), lab.files[1]);
-        std::string tasks = labTasks(lab.files[1]);
+        std::string tasks = labTasks(lab.files[1], name);
         if (tasks.empty()) tasks = markdownHtml("```\n" + std::string(skeleton.substr(0, skeleton.find("\nprogram"))) + "\n```");
         const std::string handout = pageOpening(name, Language::english, {"paper.css", "prose.css"}) +
                                     markdownHtml("# " + name + "\n" + lab.task) + tasks + labReference() + "</body>\n</html>\n";
