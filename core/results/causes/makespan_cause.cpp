@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <optional>
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
@@ -41,7 +42,7 @@ public:
         if (200 * gap() < worse_.run.totals.lastCommit.seconds() && kLeastShare * main.seconds > gap()) return {};
         if (main.seconds >= kLeastShare * gap()) return main.cause;
         if (const Suspect last = longerTasks(true); last.seconds >= kLeastShare * gap()) return last.cause;
-        for (const GapCause& cause : {causeInCores(worse_, better_), lateStart()})
+        for (const GapCause& cause : {causeInCores(worse_, better_), unusedNode(), causeInOrder(worse_, better_)})
             if (cause.kind != Kind::none) return cause;
         return main.seconds > 0 ? main.cause : GapCause();
     }
@@ -50,13 +51,7 @@ private:
     [[nodiscard]] double gap() const { return (worse_.run.totals.lastCommit - better_.run.totals.lastCommit).seconds(); }
     [[nodiscard]] const std::string& nameOf(NodeId node) const { return worse_.platform.node(node).name; }
 
-    // Null unless the task has run in one piece in both runs.
-    [[nodiscard]] const ScheduledTask* otherRunOf(TaskId task) const {
-        const TaskId other = worse_.counterpart(task);
-        if (!other.valid() || !worse_.tasks[task.index()].node.valid() || !better_.tasks[other.index()].node.valid())
-            return nullptr;
-        return &better_.tasks[other.index()];
-    }
+    [[nodiscard]] const ScheduledTask* otherRunOf(TaskId task) const { return worse_.runIn(better_, task); }
     [[nodiscard]] double excessOf(TaskId task) const {
         const ScheduledTask* other = otherRunOf(task);
         return other != nullptr ? worse_.secondsOf(task) - (other->finish - other->start).seconds() : 0;
@@ -144,13 +139,11 @@ private:
     // A node that the better run leaves idle too may be too slow or too far away, so only work that it does there counts.
     [[nodiscard]] Suspect idleNode() const {
         Suspect best;
-        double movedWork = 0, longestWait = 0, fastest = 0, slowest = HUGE_VAL;
+        double movedWork = 0, longestWait = 0;
         Stretch idle;
         for (std::size_t n = 0; n < worse_.nodes.size(); ++n) {
             const NodeId node(n), other = worse_.counterpart(node);
             if (!worse_.platform.computes(node)) continue;
-            fastest = std::max(fastest, worse_.platform.node(node).speed);
-            slowest = std::min(slowest, worse_.platform.node(node).speed);
             const double moved =
                 other.valid() ? (better_.nodes[other.index()].busy - worse_.nodes[n].busy) / worse_.platform.node(node).cores : 0;
             if (!(moved > 0) || worse_.nodes[n].idle.empty()) continue;
@@ -160,7 +153,7 @@ private:
             if (wait > 0) movedWork += moved;
             longestWait = std::max(longestWait, wait);
             if (std::min(wait, moved) <= best.seconds) continue;
-            best = {std::min(wait, moved), {Kind::idleNode, {}, node, own.begin, own.end}};
+            best = {std::min(wait, moved), {Kind::idleNode, {}, node}};
             idle = own;
         }
         if (best.seconds == 0) return best;
@@ -168,15 +161,45 @@ private:
         best.seconds = std::min(longestWait, movedWork);
         // A node that idles for much of the run also explains why its tasks are slower elsewhere.
         if (3 * idle.seconds() > worse_.run.totals.lastCommit.seconds()) best.seconds += excessAwayFrom(node, idle);
+        best.cause = causeInIdleness(node, idle);
+        return best;
+    }
+
+    // No order helps much where the last node's own work outlasts the better run. That run has then given work to a node which
+    // idles here while tasks wait, though these need not be on the critical path.
+    [[nodiscard]] GapCause unusedNode() const {
+        const NodeId last = worse_.chain.back().node;
+        const double work = worse_.nodes[last.index()].busy / worse_.platform.node(last).cores;
+        if (3 * (worse_.run.totals.lastCommit.seconds() - work) > gap()) return {};
+        double longest = gap() / 3;
+        std::optional<std::pair<NodeId, Stretch>> found;
+        for (std::size_t n = 0; n < worse_.nodes.size(); ++n) {
+            const NodeId node(n), other = worse_.counterpart(node);
+            if (!other.valid() || !worse_.platform.computes(node)) continue;
+            const double moved = (better_.nodes[other.index()].busy - worse_.nodes[n].busy) / worse_.platform.node(node).cores;
+            for (const Stretch& idle : worse_.nodes[n].idle)
+                if (const double seconds = std::min(moved, overlapOf(worse_.queued, idle)); seconds > longest)
+                    std::tie(longest, found) = std::pair(seconds, std::pair(node, idle));
+        }
+        return found ? causeInIdleness(found->first, found->second) : GapCause();
+    }
+
+    [[nodiscard]] GapCause causeInIdleness(NodeId node, const Stretch& idle) const {
+        double fastest = 0, slowest = HUGE_VAL;
+        for (std::size_t n = 0; n < worse_.nodes.size(); ++n) {
+            if (!worse_.platform.computes(NodeId(n))) continue;
+            fastest = std::max(fastest, worse_.platform.node(NodeId(n)).speed);
+            slowest = std::min(slowest, worse_.platform.node(NodeId(n)).speed);
+        }
         const bool isFastest = worse_.platform.node(node).speed == fastest && fastest > slowest;
         const double queued = overlapOf(worse_.queued, idle);
-        best.cause.clause =
+        const Message clause =
             idle.followsRepair || queued > 0.95 * idle.seconds()
                 ? Message("%select{|the fast node }2%1 stays idle for %3%select{, although tasks wait| after its repair}4",
                           {nameOf(node), isFastest, formatDuration(idle.seconds()), idle.followsRepair})
                 : Message("tasks wait %3 for a core, while %select{|the fast node }2%1 stays idle",
                           {nameOf(node), isFastest, formatDuration(queued)});
-        return best;
+        return {Kind::idleNode, clause, node, idle.begin, idle.end};
     }
 
     // Using a slow node costs no capacity, so only the time beyond what its speed explains counts for that.
@@ -320,80 +343,21 @@ private:
     [[nodiscard]] Suspect moreTasks() const {
         if (worse_.tasks.size() <= better_.tasks.size()) return {};
         double ofChain = 0, ofCapacity = 0;
-        for (const ChainStep& step : worse_.chain) ofChain += worse_.counterpart(step.task).valid() ? 0 : step.useful.seconds();
+        const auto newWork = [&](const ChainStep& step) {
+            return worse_.counterpart(step.task).valid() ? 0 : step.useful.seconds();
+        };
+        for (const ChainStep& step : worse_.chain) ofChain += newWork(step);
         for (std::size_t i = 0; i < worse_.tasks.size(); ++i)
             if (const TaskId task(i); !worse_.counterpart(task).valid() && worse_.tasks[i].node.valid())
                 ofCapacity += worse_.shareOf(worse_.tasks[i].node, worse_.secondsOf(task) * exactJobCores(worse_.graph, task));
+        if (const ChainStep& longest = *std::ranges::max_element(worse_.chain, {}, newWork);
+            2 * newWork(longest) > std::max(ofChain, ofCapacity))
+            return {std::max(ofChain, ofCapacity),
+                    {Kind::moreTasks,
+                     Message("the further task %1 takes %2", {worse_.nameOf(longest.task), formatDuration(newWork(longest))}),
+                     longest.node, longest.begin, longest.end, longest.task}};
         return {std::max(ofChain, ofCapacity),
                 {Kind::moreTasks, Message("there are %1 tasks instead of %2", {worse_.tasks.size(), better_.tasks.size()})}};
-    }
-
-    // Starting the task sooner gains little if others of its kind start late too, and end about as late. `delay` is in s.
-    [[nodiscard]] GapCause lateGroupOf(TaskId task, double delay) const {
-        const ScheduledTask& own = worse_.tasks[task.index()];
-        std::vector<Time> ends;
-        Time otherEnd;
-        for (std::size_t i = 0; i < worse_.tasks.size(); ++i)
-            if (const ScheduledTask* other = otherRunOf(TaskId(i));
-                other != nullptr && worse_.graph.kind(TaskId(i)) == worse_.graph.kind(task)) {
-                otherEnd = std::max(otherEnd, other->finish);
-                const ScheduledTask& each = worse_.tasks[i];
-                if (&each != &own && each.start > other->start && each.finish > own.start && each.finish <= own.finish)
-                    ends.push_back(each.finish);
-            }
-        ranges::erase_if(ends, [&](Time end) { return end <= otherEnd; });
-        if (ends.empty() || 3 * (own.finish - std::ranges::max(ends)).seconds() > delay) return {};
-        return {Kind::lateStart,
-                Message("%1 start late, and end at %2",
-                        {worse_.tasksPhrase(task, ends.size() + 1), insteadOf(own.finish.seconds(), otherEnd.seconds())}),
-                {},
-                otherEnd,
-                own.finish,
-                task};
-    }
-
-    [[nodiscard]] GapCause lateStart() const {
-        TaskId task;
-        double longest = 0, lasting = gap();  // s of a delay that no later task of the path makes up for
-        for (auto step = worse_.path.rbegin(); step != worse_.path.rend(); ++step) {
-            const ScheduledTask* other = otherRunOf(step->task);
-            if (other == nullptr || other->start >= step->begin || worse_.repeated.contains(step->task)) continue;
-            const double more = std::min(lasting, worse_.waitOf(step->task) - better_.waitOf(worse_.counterpart(step->task)));
-            if (more > longest) std::tie(task, longest) = std::pair(step->task, more);
-            lasting = std::min(lasting, (worse_.tasks[step->task.index()].ready - other->ready).seconds());
-        }
-        if (!task.valid()) return {};
-        if (GapCause group = lateGroupOf(task, longest); group.kind != Kind::none) return group;
-        const ScheduledTask& own = worse_.tasks[task.index()];
-        const Stretch wait{own.ready, own.start};
-        double beside = 0;  // s of other tasks while it runs
-        for (const ScheduledTask& each : worse_.tasks)
-            if (&each != &own && each.finish > own.start && each.start < own.finish)
-                beside += (std::min(each.finish, own.finish) - std::max(each.start, own.start)).seconds();
-        const bool isBehindOthers = 2 * overlapOf(worse_.nodes[own.node.index()].idle, wait) < wait.seconds();
-        const bool runsAlone =
-            worse_.platform.totalCores() > 1 && 3 * beside < worse_.secondsOf(task) && 4 * worse_.secondsOf(task) > longest;
-        // The task before it on its node has itself waited, and the order of a plan keeps the node from going on.
-        const auto ahead = ranges::find_if(worse_.tasks, [&](const ScheduledTask& each) {
-            return &each != &own && each.node == own.node && each.finish == own.start;
-        });
-        if (!isBehindOthers && !worse_.run.plan.empty() && ahead != worse_.tasks.end())
-            return {Kind::lateStart,
-                    Message("%1 waits %2 on a mostly idle node, planned behind %3",
-                            {worse_.nameOf(task), formatDuration(wait.seconds()),
-                             worse_.nameOf(TaskId(static_cast<std::size_t>(ahead - worse_.tasks.begin())))}),
-                    own.node,
-                    own.ready,
-                    own.finish,
-                    task};
-        return {Kind::lateStart,
-                Message("%1 starts at %2%select{|, behind other tasks}3%select{|, and runs alone}4",
-                        {worse_.nameOf(task), insteadOf(own.start.seconds(), otherRunOf(task)->start.seconds()), isBehindOthers,
-                         runsAlone}),
-                own.node,
-                own.ready,
-                own.finish,
-                task};
     }
 
     ScheduleFacts worse_, better_;

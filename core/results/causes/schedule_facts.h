@@ -36,6 +36,13 @@ struct ScheduleFacts : RunFacts {
         return (task.start - task.ready - (task.fetchEnd - task.fetchBegin)).seconds();
     }
 
+    // The same task in the other run. Null unless it has run in one piece in both.
+    [[nodiscard]] const ScheduledTask* runIn(const RunFacts& other, TaskId id) const {
+        const TaskId same = counterpart(id);
+        const bool hasRun = same.valid() && tasks[id.index()].node.valid() && other.tasks[same.index()].node.valid();
+        return hasRun ? &other.tasks[same.index()] : nullptr;
+    }
+
     std::vector<ChainStep> chain, path;  // through cores and inputs, and through inputs alone
     PathSplit split;                     // of `chain`
     std::vector<NodeHistory> nodes;
@@ -45,5 +52,8 @@ struct ScheduleFacts : RunFacts {
     std::set<TaskId> repeated;          // their tasks
     double lostWork = 0, capacity = 0;  // core-seconds, and flop/s
 };
+
+// In order_cause.cpp. Its kind is none unless a task of the critical path waits longer.
+GapCause causeInOrder(const ScheduleFacts& worse, const ScheduleFacts& better);
 
 }  // namespace loom::causes

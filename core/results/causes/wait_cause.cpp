@@ -1,5 +1,6 @@
 // Why the jobs of one run wait longer than those of another.
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "core/base/ranges.h"
@@ -37,19 +38,24 @@ std::vector<Loser> losersOf(const RunFacts& worse, const RunFacts& better, const
     return losers;
 }
 
-// 1: most of the losers are long, 2: short, 3: wide, each beside the median job; 0: nothing sets them apart.
-int traitOf(const RunFacts& run, const std::vector<Loser>& losers) {
-    const auto ratioOf = [&](const auto& quantity) {
+// "4 short jobs". They are long, short or wide by a factor of two beside the median job.
+Message losersPhrase(const RunFacts& run, const std::vector<Loser>& losers) {
+    const auto ratiosOf = [&](const auto& quantity) {
         std::vector<double> all, some;
         for (std::size_t job = 0; job < run.tasks.size(); ++job) all.push_back(quantity(TaskId(job)));
-        for (const Loser& each : losers) some.push_back(quantity(each.job));
         std::ranges::sort(all);
+        for (const Loser& each : losers) some.push_back(quantity(each.job));
         std::ranges::sort(some);
-        return nearestRankQuantile(some, 0.5) / nearestRankQuantile(all, 0.5);
+        for (double& each : some) each /= nearestRankQuantile(all, 0.5);
+        return some;
     };
-    const double length = ratioOf([&](TaskId job) { return run.secondsOf(job); }),
-                 width = ratioOf([&](TaskId job) { return exactJobCores(run.graph, job); });
-    return width >= 2 && width > length ? 3 : length >= 2 ? 1 : length <= 0.5 ? 2 : 0;
+    const std::vector<double> lengths = ratiosOf([&](TaskId job) { return run.secondsOf(job); }),
+                              widths = ratiosOf([&](TaskId job) { return exactJobCores(run.graph, job); });
+    const double length = nearestRankQuantile(lengths, 0.5), width = nearestRankQuantile(widths, 0.5);
+    const int trait = width >= 2 && width > length ? 3 : length >= 2 ? 1 : length <= 0.5 ? 2 : 0;
+    const std::array holdsForAll{true, lengths.front() >= 2, lengths.back() <= 0.5, widths.front() >= 2};
+    return Message("%1 %select{mostly |}3%select{|long |short |wide }2jobs",
+                   {losers.size(), trait, holdsForAll[static_cast<std::size_t>(trait)]});
 }
 
 // They become ready after the job, and start before it.
@@ -86,7 +92,7 @@ GapCause causeOfWaits(const RunFacts& worse, const RunFacts& better, const std::
     const std::string wait = formatDuration((own.start - own.ready).seconds());
     const std::size_t passing = jobsThatPass(worse, job), otherPassing = jobsThatPass(better, other);
     const bool isPassed = passingWork >= earlierWork;
-    const Message jobs("%1 %select{|long |short |wide }2jobs", {losers.size(), traitOf(worse, losers)});
+    const Message jobs = losersPhrase(worse, losers);
     const Message clause =
         isPassed ? (losers.size() == 1
                         ? Message("%1 waits %2, while %3 later %plural{job passes|jobs pass}3 it%select{| instead of %5}4",
