@@ -23,6 +23,7 @@
 #include "app/views/search/search_model.h"
 #include "app/window/file_opener.h"
 #include "app/window/window_menus.h"
+#include "core/features/formats/workflows/workflow_formats.h"
 
 namespace loom {
 
@@ -113,13 +114,19 @@ void EditorCommands::pasteWorkflow() {
     if (copied != nullptr && !FileOpener::localFiles(copied).isEmpty()) return opener_.openPaths(FileOpener::localFiles(copied));
     if (QGuiApplication::clipboard()->text().isEmpty())
         return navigator_.say(FileOpener::tr("Not pasted: the clipboard holds no text."));
-    const auto take = [this](const Result<PastedWorkflow>& pasted, const DraftPtr& drawn) {
+    const bool adds = addsPastedTasks();
+    const auto take = [this, adds](const Result<PastedWorkflow>& pasted, const DraftPtr& drawn) {
         if (!pasted) {
             const Error& error = pasted.error();
             const QString lead = toQString(error.place).toInt() > 0
                                      ? FileOpener::tr("Not pasted, line %1").arg(toQString(error.place))
                                      : FileOpener::tr("Not pasted");
-            return navigator_.say(labelled(lead, messageText(error.cause)));
+            const bool mayNameDrawnTask = adds && error.cause.is(kUnknownTaskOfTable);
+            return navigator_.say(
+                labelled(lead, messageText(mayNameDrawnTask ? Message("among the pasted rows, %1 (they can depend only on each "
+                                                                      "other; draw the other dependencies afterwards)",
+                                                                      {error.cause})
+                                                            : error.cause)));
         }
         if (drawn) {
             if (drawn->items.empty()) return navigator_.say(labelled(FileOpener::tr("Not pasted"), drawn->problem));
@@ -136,8 +143,7 @@ void EditorCommands::pasteWorkflow() {
         emit studio_.opened({});
         navigator_.say(importWarningsText(pasted->warnings));
     };
-    pasting_.start([take, text = QGuiApplication::clipboard()->text(), adds = addsPastedTasks()](
-                       Progress&, const BackgroundJob::Post& post) {
+    pasting_.start([take, text = QGuiApplication::clipboard()->text(), adds](Progress&, const BackgroundJob::Post& post) {
         const Result<PastedWorkflow> pasted = readPastedWorkflow(text.toStdString());
         const DraftPtr drawn = pasted && adds ? std::make_shared<WorkflowDraft>(pasted->file, 0) : nullptr;
         post([take, pasted, drawn] { take(pasted, drawn); });

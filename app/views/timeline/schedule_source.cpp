@@ -126,7 +126,9 @@ std::vector<TimeLegendEntry> ScheduleSource::legend(LegendScope scope) const {
             entries.insert(entries.end(),
                            {{stateName(TaskState::running), {computes.active}}, {tr("still to come"), {computes.future}}});
     }
-    if (colorBy() == ColorBy::node && !isOnPath_.empty()) entries.push_back({tr("pale: not on the critical path")});
+    if (colorBy() == ColorBy::node && !isOnPath_.empty())
+        entries.push_back(
+            {scope.hasCursor ? tr("pale: still to come, or not on the critical path") : tr("pale: not on the critical path")});
     addPhaseLegend(entries);
     for (const SlotUse use : {SlotUse::held, SlotUse::lost, SlotUse::repeated, SlotUse::stopped, SlotUse::work}) {
         if (use == SlotUse::repeated && colorBy() != ColorBy::state) continue;

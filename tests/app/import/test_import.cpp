@@ -169,6 +169,10 @@ private slots:
         QTRY_VERIFY(document().modified());
         QVERIFY(waitForRun());
         QCOMPARE(studio().simulated()->run->totals.lastCommit.seconds(), 9000.0);
+        window_->showView("workflow-drawing");
+        QApplication::clipboard()->setText("Task\tHours\tAfter\nc\t1\tb\n");
+        QTest::keyClick(window_.get(), Qt::Key_V, Qt::ControlModifier);
+        QTRY_VERIFY(child<QLabel>("messageText")->text().contains("among the pasted rows, no task is called 'b'"));
     }
 
     void aChangedWorkflowIsReadAgainUnderTheSameQuestion() {

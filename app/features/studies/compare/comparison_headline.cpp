@@ -80,8 +80,12 @@ Headline headlineOfMoves(const Comparison& comparison, const CompareSide& manual
     const int effect = own == from ? 0 : comparison.metric().isBetter(own, from) ? 1 : 2;
     const bool isSeveral = !before && ranges::count(comparison.choices().manual.tasks, true, &ManualSchedule::Entry::isMoved) > 1;
     const std::string amount = comparison.metric().text(std::abs(own - from));
-    const Message said = isSeveral ? Message("Your moves together %select{gain nothing|gain %2|cost %2}1", {effect, amount})
-                                   : Message("Your move %select{gains nothing|gains %2|costs %2}1", {effect, amount});
+    const bool isOfOtherTasks = !before && comparison.choices().manual.tasks.size() != comparison.scenario()->graph->taskCount();
+    const Message said = isOfOtherTasks
+                             ? Message("Your schedule, which was made for other tasks, %select{gains nothing|gains %2|costs %2}1",
+                                       {effect, amount})
+                         : isSeveral ? Message("Your moves together %select{gain nothing|gain %2|cost %2}1", {effect, amount})
+                                     : Message("Your move %select{gains nothing|gains %2|costs %2}1", {effect, amount});
     const QString text =
         messageText(Message("%1: %2%select{| instead of %4}3, where %5 has %6.",
                             {said, comparison.metric().text(own), before && effect != 0, comparison.metric().text(from),

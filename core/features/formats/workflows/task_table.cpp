@@ -206,7 +206,7 @@ private:
         std::vector<std::string> known;
         for (std::uint32_t task = 0; task < draft_.taskCount(); ++task)
             if (task != task_) known.push_back(draft_.nameOf(task).substr(0, 100));
-        return wrong(Message("no task is called '%1'%2", {name, didYouMean(name, known)}));
+        return wrong(Message(kUnknownTaskOfTable, {name, didYouMean(name, known)}));
     }
 
     [[nodiscard]] std::string parentList() const {

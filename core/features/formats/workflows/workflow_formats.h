@@ -5,6 +5,8 @@
 
 namespace loom {
 
+inline constexpr Text kUnknownTaskOfTable("no task is called '%1'%2");
+
 extern const WorkloadImporter kArgoImporter;
 extern const WorkloadImporter kChromeImporter;
 extern const WorkloadImporter kDaskImporter;
