@@ -23,6 +23,7 @@ inline constexpr auto kDesktopOptions = std::to_array<DesktopOption>({
     {"play", nullptr, "without a scenario, play the first example instead of showing the start page", nullptr},
     {"lesson", "LESSON", "play a lesson: its number or name in the course, or its file", nullptr},
     {"step", "N", "step of the lesson to begin at; N.2 is its second screen, such as the answer", nullptr},
+    {"allow", "FILE", "let this file of Python run, if the scenario names it; repeatable", nullptr},
     {"dark", nullptr, "dark theme", nullptr},
     {"lang", "CODE", "language: en or zh_CN", "en zh_CN"},
     {"figure", "NAME", "write only this figure and exit; an unknown name lists all",

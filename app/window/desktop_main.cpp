@@ -85,7 +85,7 @@ const FeatureOptions* orderedOutput(const QCommandLineParser& parser) {
 }
 
 void addDesktopOptions(QCommandLineParser& parser) {
-    std::vector<std::string_view> known{"screenshot", "at", "select", "size", "network", "view", "play", "dark", "lang"};
+    std::vector<std::string_view> known{"screenshot", "at", "select", "size", "network", "view", "play", "allow", "dark", "lang"};
     for (const FeatureOptions* own : featureOptions()) known.insert(known.end(), own->names.begin(), own->names.end());
     for (const DesktopOption& option : kDesktopOptions) {
         if (ranges::count(known, std::string_view(option.name)) == 0) continue;

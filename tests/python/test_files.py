@@ -1,6 +1,8 @@
 """Schedulers and metrics in files of Python, constraints, labels and bars: on the command line and in the module."""
 import json
 import math
+import re
+import shlex
 import subprocess
 import unittest
 import warnings
@@ -159,6 +161,34 @@ class Papers(InFolder):
         none = clusterloom.compare({**RENTED, "plan": {"deadline": "1 min"}}, "heft,fifo", rank_by="cost")
         self.assertNotIn("textbf", none.latex)
         self.assertIn("none is best", none.json["sentence"])
+
+    def test_a_broken_constraint_is_no_gain(self):
+        study = clusterloom.compare({**RENTED, "plan": {"deadline": "45 min"}}, "heft,fifo", rank_by="cost")
+        self.assertEqual(list(study.standings["ratioToBest"]), [1, 1])
+
+    def test_the_interval_of_a_geometric_mean_is_that_of_the_logarithms(self):
+        study = clusterloom.compare(GRAPHS[:2], "heft,round-robin")
+        a, b = (point["schedulers"][1]["mean"] for point in study.tests["points"])
+        factor = max(a / b, b / a) ** (12.706 / 2)
+        low, high = map(float, re.search(r"geometric mean.*\[(.*), (.*)\]", study.latex).groups())
+        self.assertAlmostEqual(low, (a * b) ** 0.5 / factor, 3)
+        self.assertAlmostEqual(high, (a * b) ** 0.5 * factor, 3)
+
+    def test_table_and_figure_tell_of_rejected_jobs(self):
+        self.write("picky.lua", """scheduler{rejects = true}
+        function react(ready)
+            for _, job in ipairs(ready) do
+                if job == 1 then tasks.reject(job) else for node in nodes.fitting(job) do place(job, node) break end end
+            end
+        end""")
+        self.answer("compare", "jobs[tasks=20]", "--schedulers", "fcfs,picky.lua", "--labels", "FCFS,Ours",
+                    "--latex", "t.tex", "--figure", "f.svg")
+        self.assertIn("number 1 under Ours, and 0 under FCFS", (self.folder / "t.tex").read_text())
+        self.assertIn("do not complete the same tasks", (self.folder / "f.svg").read_text())
+
+    def test_the_printed_command_repeats_a_tournament_of_python(self):
+        printed = self.answer("tournament", GRAPHS[0], "--schedulers", f"heft,{LOCALITY}", "--repeat", 1, "--out", "t.json")
+        self.answer(*shlex.split(re.search("repeat: clusterloom (.*)", printed).group(1)))
 
     def test_a_queue_gets_no_table_of_makespans(self):
         self.assertNotIn("makespan", self.answer("compare", "jobs[tasks=100]", "--schedulers", "fcfs,easy-count"))

@@ -47,7 +47,7 @@ std::vector<JsonValue> elementsOf(const JsonValue& list) {
 // It has no curve unless each point has a mean for each scheduler.
 LineChart chartOfPoints(const JsonValue& figure, std::span<const JsonValue> points, const CurveAxis& axis) {
     const bool hasBars = figure["kind"].text() == "bars";
-    LineChart chart{.showsZero = hasBars, .hasBars = hasBars};
+    LineChart chart{.showsZero = hasBars, .hasBars = hasBars, .hasRatios = figure["ratios"].isTrue()};
     const std::vector<JsonValue> labels = elementsOf(figure["labels"]), series = elementsOf(figure["series"]);
     for (std::size_t s = 0; s < std::min(labels.size(), series.size()); ++s)
         chart.curves.push_back({labels[s].text(), series[s].whole().value_or(s)});
@@ -66,13 +66,13 @@ LineChart chartOfPoints(const JsonValue& figure, std::span<const JsonValue> poin
     return chart;
 }
 
-std::string svgOfChart(const LineChart& chart, const std::string& title, const std::string& axisTitle) {
+std::string svgOfChart(const LineChart& chart, const std::string& title, const std::string& axisTitle, bool hasUnequalWork) {
     picture::Drawing out({}, picture::svgTypeface(Language::english));
     const double line = out.lineHeight();
     // A drawing leaves out a text that does not fit, so a long name widens it.
     double width = std::max({kColumnWidth, out.widthOf(title) + 1, out.widthOf(axisTitle) + 1});
     for (const LineChart::Curve& curve : chart.curves) width = std::max(width, out.widthOf(curve.name) + 3 * line);
-    picture::Rect room{0, 0, width, kPlotHeight + line * static_cast<double>(6 + 2 * chart.curves.size())};
+    picture::Rect room{0, 0, width, kPlotHeight + line * static_cast<double>(7 + 2 * chart.curves.size())};
     out.setBounds(room);
     out.text(room.takeTop(line), title);
     drawLineChart(out, room.takeTop(kPlotHeight), chart, [](double value) { return formatNumber(value, 5); });
@@ -80,6 +80,7 @@ std::string svgOfChart(const LineChart& chart, const std::string& title, const s
     drawLineLegend(out, room, chart);
     if (ranges::any_of(chart.curves, [](const LineChart::Curve& curve) { return std::ranges::contains(curve.isFlagged, true); }))
         out.text(room.takeTop(1.2 * line), std::string("! a run missed the deadline or the budget"));
+    if (hasUnequalWork) out.text(room.takeTop(1.2 * line), std::string("The schedulers do not complete the same tasks."));
     out.setBounds({0, 0, width, room.y});
     return picture::svgFileOf(out, title, kColumnMillimetres);
 }
@@ -89,7 +90,7 @@ std::string svgOfChart(const LineChart& chart, const std::string& title, const s
 Status writeCurveFigure(std::string_view json, const std::string& path) {
     constexpr Text kNoCurves("expected the JSON of 'compare --baseline', or of 'sweep --rank-by' with --vary");
     JsonPicker picker({"tests", "figure", "kind", "title", "axis", "labels", "series", "points", "all", "value", "label",
-                       "schedulers", "mean", "ci95", "constraintsMet"},
+                       "schedulers", "mean", "ci95", "constraintsMet", "ratios", "unequalWork"},
                       16);
     if (picker.read(json, true) != JsonPicker::Outcome::whole) return failure(kNoCurves);
     const JsonValue tests = picker.value()["tests"], figure = tests["figure"];
@@ -104,7 +105,8 @@ Status writeCurveFigure(std::string_view json, const std::string& path) {
     for (LineChart::Curve& curve : chart.curves)
         if (hasBars && points.size() > 1) curve.errors.back() = 0;
     return writeFileAtomically(
-        path, svgOfChart(chart, figure["title"].text(), figure["axis"].text() + (axis.isLogarithmic ? " (log scale)" : "")));
+        path, svgOfChart(chart, figure["title"].text(), figure["axis"].text() + (axis.isLogarithmic ? " (log scale)" : ""),
+                         figure["unequalWork"].isTrue()));
 }
 
 CommandAction declareFigure(CLI::App& command) {

@@ -19,6 +19,8 @@
 #include "core/base/typed_text.h"
 #include "core/features/studies/tournament_file.h"
 #include "core/io/text/shell_text.h"
+#include "core/results/measures/own_metric.h"
+#include "core/schedule/python_files.h"
 #include "sim/features/studies/study/spec_lists.h"
 #include "sim/features/studies/study/tournament_study.h"
 #include "sim/features/studies/sweep/tournament_description.h"
@@ -184,11 +186,17 @@ int verifyAndPrint(const Tournament& tournament, const TournamentOptions& option
     return differences->empty() ? kDone : kRunFailed;
 }
 
-Messages howToRepeatTournament(const TournamentOptions& options, bool stored) {
+Messages howToRepeatTournament(const TournamentOptions& options, const TournamentQuestion& question, bool stored) {
     const bool inPlace = options.outFile.empty() && stored && (!options.again || options.replace);
     const std::string& path = inPlace ? options.inputs.front() : options.outFile;
     if (path.empty()) return {Text("not saved: --out FILE.json keeps it for figures and --verify")};
-    return {Message("repeat: clusterloom tournament %1 --verify", {shellLine({path})}),
+    std::vector<Spec> code = question.schedulers;
+    if (const std::optional<OwnMetric> metric = OwnMetric::named(question.rankBy)) code.push_back(metric->spec);
+    std::vector<std::string> words{path};
+    for (const Spec& each : code)
+        if (const std::string file = fileOfScript(each.name); namesPython(file) && !std::ranges::contains(words, file))
+            words.insert(words.end(), {"--allow", file});
+    return {Message("repeat: clusterloom tournament %1 --verify", {shellLine(words)}),
             Message("figure: clusterloom-gui %1 --figure tournament-ranks --width 85mm --out ranks.pdf", {shellLine({path})})};
 }
 
@@ -228,7 +236,7 @@ int holdTournament(TournamentOptions options) {
     warnOfFailedRuns(*tournament, kCommandLine);
     const TournamentDescription described(*tournament);
     ReportSection section = tournamentSection(*tournament, described);
-    section.lines(howToRepeatTournament(options, stored));
+    section.lines(howToRepeatTournament(options, tournament->question, stored));
     options.csv ? printCsv(chosenRows(described, options.table)) : printReport({section}, options.json);
     if (!options.tableFile.empty())
         if (const Status written = writeFileAtomically(options.tableFile, csvOfRows(chosenRows(described, options.table)));

@@ -171,6 +171,7 @@ void drawCurves(picture::Drawing& out, const Message& title, const SchedulerCurv
     picture::Rect room = roomBelowTitle(out, title);
     LineChart lines = chart;
     lines.isGrey = title.empty() && lines.hasMarkers;  // on the page, colours stand for nodes or kinds of task
+    for (std::size_t i = 0; lines.isGrey && i < lines.curves.size(); ++i) lines.curves[i].series = i;
     drawLineLegend(out, room, lines);
     if (!chart.note.empty())
         drawShortened(out, room.takeBottom(1.2 * out.lineHeight()), out.say(chart.note), {picture::Ink::muted});

@@ -20,6 +20,7 @@
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/cluster/measured_cluster.h"
+#include "sim/features/studies/study/rivals.h"
 
 namespace loom {
 
@@ -64,6 +65,13 @@ std::map<double, ScenarioFile> variantsAlong(const Scenario& scenario, CurveAxis
     }
     chart.note = keptNodesSentence(kept);
     return variants;
+}
+
+// A scheduler has the colour that it has in the figures of the command line.
+std::size_t seriesOfPane(const Comparison& comparison, std::size_t pane) {
+    std::vector<Spec> schedulers;
+    for (const auto& side : comparison.sides()) schedulers.push_back(side->scheduler);
+    return seriesOfSchedulers(schedulers)[pane];
 }
 
 void showCurves(DrawnChart& chart, const QString& title, const QString& axis, const SchedulerCurves& curves) {
@@ -165,7 +173,8 @@ void CurvePanel::sweep() {
     for (const std::size_t pane : comparison_->ranked())
         if (const CompareSide& side = *comparison_->sides()[pane]; side.serial < 0 && !side.isManual) {
             entrants.push_back(side);
-            chart.curves.push_back({comparison_->nameOf(side).toStdString(), pane, known_[{axis, side.scheduler.text()}]});
+            chart.curves.push_back({comparison_->nameOf(side).toStdString(), seriesOfPane(*comparison_, pane),
+                                    known_[{axis, side.scheduler.text()}]});
             until = std::max(until, Time::fromSeconds(kLongestRun * side.seconds()));
         }
     if (entrants.empty() || scenario->graph->taskCount() == 0) return;
@@ -232,7 +241,9 @@ QString showDistribution(const Comparison& comparison, DrawnChart& chart) {
     for (const std::size_t pane : comparison.ranked())
         if (const CompareSide& side = *comparison.sides()[pane]; !side.percentiles.empty()) {
             picture::Path& points =
-                spread.curves.emplace_back(SchedulerCurves::Curve{comparison.nameOf(side).toStdString(), pane}).points;
+                spread.curves
+                    .emplace_back(SchedulerCurves::Curve{comparison.nameOf(side).toStdString(), seriesOfPane(comparison, pane)})
+                    .points;
             for (const double value : side.percentiles) points.push_back({static_cast<double>(points.size()), value});
         }
     if (spread.curves.empty()) {

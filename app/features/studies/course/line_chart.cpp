@@ -10,15 +10,22 @@ namespace loom {
 
 namespace {
 
+// The lower and the upper end of a point's error bar.
+std::pair<double, double> endsOfError(const LineChart& chart, const LineChart::Curve& curve, std::size_t point) {
+    const double y = curve.points[point].y, error = curve.errors.empty() ? 0 : curve.errors[point];
+    return chart.hasRatios && y > 0 ? std::pair(y * std::exp(-error / y), y * std::exp(error / y))
+                                    : std::pair(y - error, y + error);
+}
+
 // Round values that cover all points with their error bars in about so many steps.
 struct ChartLevels {
     ChartLevels(const LineChart& chart, double steps) {
         double least = HUGE_VAL, most = -HUGE_VAL;
         for (const LineChart::Curve& curve : chart.curves)
             for (std::size_t i = 0; i < curve.points.size(); ++i) {
-                const double error = curve.errors.empty() ? 0 : curve.errors[i];
-                least = std::min(least, curve.points[i].y - error);
-                most = std::max(most, curve.points[i].y + error);
+                const auto [low, high] = endsOfError(chart, curve, i);
+                least = std::min(least, low);
+                most = std::max(most, high);
             }
         if (least > most) least = most = 0;
         if (chart.typicalTime) unit = timeUnitFor(*chart.typicalTime > most / 100 ? *chart.typicalTime : most);
@@ -111,7 +118,7 @@ void drawLineChart(picture::Drawing& out, picture::Rect room, const LineChart& c
     for (const auto& [x, text] : chart.ticks) {
         const picture::Point base = placeOf(x, levels.scale.least);
         out.line({base, {base.x, foot.y}}, {picture::Ink::border});
-        chart.hasBars ? drawNameOfGroup(out, {base.x - group / 2, foot.y, group, foot.h}, text)
+        chart.hasBars ? drawNameOfGroup(out, {base.x - 0.46 * group, foot.y, 0.92 * group, foot.h}, text)
                       : drawCentredBelow(out, foot, base.x, text);
     }
     if (chart.now)
@@ -130,9 +137,12 @@ void drawLineChart(picture::Drawing& out, picture::Rect room, const LineChart& c
                         {picture::Ink::text, 0.4});
             else if (chart.hasMarkers)
                 drawCurveMarker(out, point, curve.series, ink);
-            const double error = curve.errors.empty() ? 0 : curve.errors[i];
-            const picture::Point top = at(x, y + error), end = at(x, y - error), cap{2.5, 0};
-            if (!curve.errors.empty() && (error > 0 || !chart.hasBars))
+            const auto [low, high] = endsOfError(chart, curve, i);
+            const picture::Point top = at(x, high), end = at(x, low), cap{2.5, 0};
+            // The light edge shows the lower half on a dark bar.
+            if (chart.hasBars && end.y > point.y + 2)
+                out.line({point + picture::Point{0, 1}, end, end - cap, end + cap}, {picture::Ink::panel, 1.8});
+            if (!curve.errors.empty() && (low < high || !chart.hasBars))
                 out.line({top - cap, top + cap, top, end, end - cap, end + cap}, {chart.hasBars ? picture::Ink::text : ink, 0.7});
             if (!curve.isFlagged.empty() && curve.isFlagged[i])
                 out.text(picture::Rect::around(top - picture::Point{0, 0.6 * line}, line, line), std::string("!"),

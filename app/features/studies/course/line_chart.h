@@ -42,6 +42,7 @@ struct LineChart {
     std::optional<double> now{};                          // an x that gets a dashed line
     bool showsZero = true, hasMarkers = true, isGrey = false;
     bool hasBars = false;                 // each tick has a group of bars, and the x of the ticks are 0, 1, 2 and so on
+    bool hasRatios = false;               // an error is the value times the half height on a logarithmic scale
     std::optional<double> typicalTime{};  // if the values are durations: one whose unit the axis takes, or 0 for the longest
 };
 // The values are on a logarithmic scale where they span more than a factor of 100.

@@ -151,17 +151,20 @@ std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vecto
     return rounds;
 }
 
+double unfinishedTasksOf(const SweepRow& row) {
+    const SweptMeasure* killed = sweptMeasure(row, "killedJobs");
+    const double dropped = static_cast<double>(row.metrics.tasks) - static_cast<double>(row.metrics.committed);
+    return dropped + (killed != nullptr ? killed->values.front() : 0);
+}
+
 void warnOfUnequalWork(const std::vector<ComparedRound>& rounds, const Caller& caller) {
     for (const ComparedRound& round : rounds) {
         std::vector<RankedEntrant> unfinished;
-        for (const SweepRow& row : round.result.rows) {
-            if (row.makespans.empty()) continue;
-            const SweptMeasure* killed = sweptMeasure(row, "killedJobs");
-            const double dropped = static_cast<double>(row.metrics.tasks) - static_cast<double>(row.metrics.committed);
-            unfinished.push_back({row.schedulers, dropped + (killed != nullptr ? killed->values.front() : 0)});
-        }
+        for (const SweepRow& row : round.result.rows)
+            if (!row.makespans.empty()) unfinished.push_back({row.schedulers, unfinishedTasksOf(row)});
         if (const Message said = unequalWorkSentence(RankMetric(round.plan.rankBy), unfinished); !said.empty())
-            caller.warn(Message("%1: %2", {round.input, said}));
+            caller.warn(Message("%1: %2",
+                                {round.input, round.plan.repeat > 1 ? Message("%1 That is for the first seed.", {said}) : said}));
     }
 }
 

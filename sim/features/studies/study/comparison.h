@@ -45,6 +45,8 @@ struct ComparedRound {
 // The rounds up to the first cancelled one; later rounds have hardly begun.
 std::vector<ComparedRound> roundsOf(const ComparisonPlan& plan, const std::vector<SweepResult>& results);
 
+// Those that were dropped or killed under the first seed, which must have run.
+double unfinishedTasksOf(const SweepRow& row);
 // Warns where the schedulers drop or kill different numbers of tasks.
 void warnOfUnequalWork(const std::vector<ComparedRound>& rounds, const Caller& caller);
 Contest contestOf(const std::vector<ComparedRound>& rounds);

@@ -9,7 +9,6 @@
 #include "core/base/statistics.h"
 #include "core/base/typed_text.h"
 #include "core/io/fields/number_walk.h"
-#include "core/schedule/own_schedulers.h"
 #include "sim/features/studies/study/rivals.h"
 #include "sim/features/studies/study/sweep_rows.h"
 #include "sim/features/studies/study/sweep_table.h"
@@ -40,6 +39,7 @@ void testDifferences(CurvePoint& point, const RankMetric& metric) {
 
 // Gives the point its means and its best scheduler. Ratios have geometric means.
 void summarisePoint(CurvePoint& point, const RankMetric& metric, bool hasRatios) {
+    point.hasRatios = hasRatios;
     const auto entrant = [&](std::size_t s) {
         return RankedEntrant{{}, point.means[s], point.met.empty() ? 1 : static_cast<double>(point.met[s])};
     };
@@ -47,7 +47,7 @@ void summarisePoint(CurvePoint& point, const RankMetric& metric, bool hasRatios)
         std::vector<double> values = point.bySeed[s];
         for (double& value : values) value = hasRatios ? std::log(value) : value;
         point.means.push_back(hasRatios ? std::exp(mean(values)) : mean(values));
-        point.half95.push_back(halfWidth95(values) * (hasRatios ? point.means.back() : 1));  // the delta method
+        point.half95.push_back(halfWidth95(values) * (hasRatios ? point.means.back() : 1));
         if (isAheadOf(metric, entrant(s), entrant(point.best))) point.best = s;
     }
 }
@@ -129,51 +129,20 @@ std::size_t placeOfBaseline(const SweepPlan& plan, const CurveRequest& request) 
     return plan.schedulers.size();
 }
 
-// The colour and the marker of each scheduler, as a number below 8 while there are no more schedulers. The user's own come first,
-// and the usual rivals have fixed ones, so that they look the same in all figures of a paper.
-std::vector<std::size_t> seriesOfSchedulers(const std::vector<Spec>& schedulers) {
-    constexpr std::pair<std::string_view, std::size_t> kUsual[]{{"heft", 1},
-                                                                {"cpop", 2},
-                                                                {"peft", 3},
-                                                                {"min-min", 4},
-                                                                {"fifo", 5},
-                                                                {"round-robin", 6},
-                                                                {"easy-machines", 4},
-                                                                {"easy-count", 1},
-                                                                {"conservative-machines", 6},
-                                                                {"conservative-count", 2},
-                                                                {"fcfs", 3}};
-    constexpr std::size_t kColours = 8;
-    const auto wishOf = [&](const Spec& scheduler) {
-        if (!namesBuiltInScheduler(scheduler)) return std::pair(scheduler.arguments.empty() ? 0 : 2, std::size_t{0});
-        const auto* usual = ranges::find(kUsual, scheduler.name, &std::pair<std::string_view, std::size_t>::first);
-        if (usual != std::end(kUsual)) return std::pair(scheduler.arguments.empty() ? 1 : 2, usual->second);
-        const auto place = ranges::find(schedulerRegistry(), scheduler.name, &RegistryEntry::name) - schedulerRegistry().begin();
-        return std::pair(2, 1 + static_cast<std::size_t>(place) % (kColours - 1));
-    };
-    std::vector<std::size_t> series(schedulers.size(), SIZE_MAX);
-    // First each gets its wish if that is free, and then the others take what is left, from the last colour down.
-    for (const int turn : {0, 1, 2, 3})
-        for (std::size_t s = 0; s < schedulers.size(); ++s) {
-            auto [own, wish] = wishOf(schedulers[s]);
-            if (series[s] != SIZE_MAX || (turn != own && turn < 3)) continue;
-            for (std::size_t i = 0; turn == 3 && ranges::count(series, wish) > 0; ++i) wish = i < kColours ? kColours - 1 - i : i;
-            if (ranges::count(series, wish) == 0) series[s] = wish;
-        }
-    return series;
-}
-
 // "CCR" for workload.ccr. The path stays where another axis ends in the same word.
 std::string titleOfAxis(const SweepPlan& plan, const Axis& axis) {
     const auto wordOfAxis = [](const Axis& each) { return each.path.substr(each.path.rfind('.') + 1); };
     return ranges::count(plan.axes, wordOfAxis(axis), wordOfAxis) > 1 ? axis.path : parameterTitle(wordOfAxis(axis)).english();
 }
 
-Message methodOfTests(const MetricCurves& curves) {
+Message methodOfTests(const SweepPlan& plan, const MetricCurves& curves) {
     Message method;
+    if (const auto* log = std::get_if<FileReference>(&plan.base->file.workload); log != nullptr && log->assume.weeks)
+        method += Message(" Each seed draws %1 %plural{week|weeks}1 of the log.", {*log->assume.weeks});
+    method += curves.unequalWork;
     if (ranges::any_of(curves.points, [](const CurvePoint& point) { return !point.met.empty(); }))
         method += Message(
-            " In brackets are the runs that met the deadline and the budget; only a scheduler that met them most often can be "
+            " In parentheses are the runs that met the deadline and the budget; only a scheduler that met them most often can be "
             "best.");
     if (ranges::any_of(curves.points, [](const CurvePoint& point) { return point.friedman.has_value(); }))
         method +=
@@ -181,6 +150,16 @@ Message methodOfTests(const MetricCurves& curves) {
     if (ranges::any_of(curves.points, [](const CurvePoint& point) { return !point.friedman; }))
         method += Message(" Tests need several seeds that change the scenario.");
     return method;
+}
+
+// Tells which schedulers do different work at a point, unless an earlier point has.
+void noteUnequalWork(MetricCurves& curves, const SweepPlan& plan, std::span<const SweepRow> rows, const std::string& point) {
+    std::vector<RankedEntrant> unfinished;
+    for (const std::string& label : curves.labels) unfinished.push_back({label});
+    for (std::size_t r = 0; r < rows.size(); ++r)
+        unfinished[r / std::max<std::size_t>(plan.networks.size(), 1) % unfinished.size()].value += unfinishedTasksOf(rows[r]);
+    if (const Message said = unequalWorkSentence(curves.metric, unfinished); curves.unequalWork.empty() && !said.empty())
+        curves.unequalWork = Message(" %1 That is for %2 and the first seed.", {said, point});
 }
 
 Message methodOfMeans(const SweepPlan& plan, const MetricCurves& curves) {
@@ -234,9 +213,18 @@ bool CurvePoint::differsFromBest(std::size_t scheduler) const {
 
 std::string CurvePoint::cellText(std::size_t scheduler, const char* plusMinus) const {
     const double largest = std::ranges::max(means);
-    const int decimals = largest > 0 ? std::clamp(3 - static_cast<int>(std::floor(std::log10(largest))), 0, 15) : 0;
-    std::string text = withDecimals(means[scheduler], decimals);
-    if (bySeed[scheduler].size() > 1) text += plusMinus + withDecimals(half95[scheduler], decimals);
+    int decimals = largest > 0 ? std::clamp(3 - static_cast<int>(std::floor(std::log10(largest))), 0, 15) : 0;
+    // A result with a star must not read as the best one does.
+    for (std::size_t s = 0; s < means.size(); ++s)
+        while (decimals < 9 && differsFromBest(s) && means[s] != means[best] &&
+               withDecimals(means[s], decimals) == withDecimals(means[best], decimals))
+            ++decimals;
+    const double centre = means[scheduler], half = half95[scheduler];
+    std::string text = withDecimals(centre, decimals);
+    if (!hasRatios && bySeed[scheduler].size() > 1) text += plusMinus + withDecimals(half, decimals);
+    if (hasRatios && half > 1e-12 * centre)
+        text += " [" + withDecimals(centre * std::exp(-half / centre), decimals) + ", " +
+                withDecimals(centre * std::exp(half / centre), decimals) + "]";
     return met.empty() ? text : text + " (" + std::to_string(met[scheduler]) + "/" + std::to_string(runs) + ")";
 }
 
@@ -295,6 +283,7 @@ Result<MetricCurves> comparedCurves(const std::vector<ComparedRound>& rounds, co
                 values[seed] /= divisors[seed];
             }
         for (CurvePoint* each : {&point, &all}) countMetConstraints(*each, round.plan, round.result.rows, request);
+        noteUnequalWork(curves, round.plan, round.result.rows, label);
         summarisePoint(point, curves.metric, hasRatios);
         if (isSample) testDifferences(point, curves.metric);
         for (std::size_t s = 0; s < point.means.size(); ++s) all.bySeed[s].push_back(point.means[s]);
@@ -313,7 +302,7 @@ Result<MetricCurves> comparedCurves(const std::vector<ComparedRound>& rounds, co
         curves.points.push_back(std::move(all));
         curves.method += Message(" The last row takes the %1 inputs as its sample.", {rounds.size()});
     }
-    curves.method += methodOfTests(curves);
+    curves.method += methodOfTests(first, curves);
     return curves;
 }
 
@@ -331,8 +320,9 @@ Result<MetricCurves> metricCurves(const SweepPlan& plan, const SweepResult& resu
         }
     }
     curves.points.push_back(curvePoint({"all"}, plan, result.rows, curves.metric, request));
+    noteUnequalWork(curves, plan, result.rows, "all points together");
     curves.method = methodOfMeans(plan, curves);
-    curves.method += methodOfTests(curves);
+    curves.method += methodOfTests(plan, curves);
     return curves;
 }
 
@@ -369,6 +359,8 @@ ReportSection curvesSection(const MetricCurves& curves) {
                              {"all", curvePointData(curves, curves.points.back())},
                              {"figure", ReportValue::object({{"kind", curves.isOfInputs ? "bars" : "lines"},
                                                              {"title", curves.title},
+                                                             {"ratios", curves.points.front().hasRatios},
+                                                             {"unequalWork", !curves.unequalWork.empty()},
                                                              {"axis", curves.axis},
                                                              {"labels", curves.labels},
                                                              {"series", seriesOfSchedulers(curves.schedulers)}})}});

@@ -32,10 +32,12 @@ struct CurvePoint {
     std::vector<SchedulerPair> pairs = {};
     std::size_t runs = 0;               // of each scheduler
     std::vector<std::size_t> met = {};  // by scheduler, those that kept the deadline and the budget; empty if there is neither
+    // The means are geometric, and half95 is the mean times the half width of the logarithms' interval.
+    bool hasRatios = false;
 
     [[nodiscard]] bool isBest(std::size_t scheduler) const;
     [[nodiscard]] bool differsFromBest(std::size_t scheduler) const;  // at 5 %
-    // The mean and the half width of its interval, with the same decimals throughout the point, and how often the
+    // The mean and its interval, with the same decimals throughout the point, and how often the
     // constraints were met.
     [[nodiscard]] std::string cellText(std::size_t scheduler, const char* plusMinus) const;
 };
@@ -49,7 +51,8 @@ struct MetricCurves {
     std::vector<CurvePoint> points = {};   // one for each value of the axis, and a last one over all values
     std::string path = {};                 // of the axis
     Message method = {};                   // what the numbers are, for a caption
-    bool isOfInputs = false;               // the points are inputs, which are drawn as bars
+    Message unequalWork = {};  // part of `method`; empty unless the schedulers drop or kill different numbers of tasks
+    bool isOfInputs = false;   // the points are inputs, which are drawn as bars
 };
 
 struct CurveRequest {

@@ -156,4 +156,36 @@ bool mayDrawNumbers(const Spec& scheduler) {
     return !namesBuiltInScheduler(scheduler) || searchesPlans(scheduler) || ranges::count(kRandomized, scheduler.name) > 0;
 }
 
+std::vector<std::size_t> seriesOfSchedulers(const std::vector<Spec>& schedulers) {
+    constexpr std::pair<std::string_view, std::size_t> kUsual[]{{"heft", 1},
+                                                                {"cpop", 2},
+                                                                {"peft", 3},
+                                                                {"min-min", 4},
+                                                                {"fifo", 5},
+                                                                {"round-robin", 6},
+                                                                {"easy-machines", 4},
+                                                                {"easy-count", 1},
+                                                                {"conservative-machines", 6},
+                                                                {"conservative-count", 2},
+                                                                {"fcfs", 3}};
+    constexpr std::size_t kColours = 8;
+    const auto wishOf = [&](const Spec& scheduler) {
+        if (!namesBuiltInScheduler(scheduler)) return std::pair(scheduler.arguments.empty() ? 0 : 2, std::size_t{0});
+        const auto* usual = ranges::find(kUsual, scheduler.name, &std::pair<std::string_view, std::size_t>::first);
+        if (usual != std::end(kUsual)) return std::pair(scheduler.arguments.empty() ? 1 : 2, usual->second);
+        const auto place = ranges::find(schedulerRegistry(), scheduler.name, &RegistryEntry::name) - schedulerRegistry().begin();
+        return std::pair(2, 1 + static_cast<std::size_t>(place) % (kColours - 1));
+    };
+    std::vector<std::size_t> series(schedulers.size(), SIZE_MAX);
+    // First each gets its wish if that is free, and then the others take what is left, from the last colour down.
+    for (const int turn : {0, 1, 2, 3})
+        for (std::size_t s = 0; s < schedulers.size(); ++s) {
+            auto [own, wish] = wishOf(schedulers[s]);
+            if (series[s] != SIZE_MAX || (turn != own && turn < 3)) continue;
+            for (std::size_t i = 0; turn == 3 && ranges::count(series, wish) > 0; ++i) wish = i < kColours ? kColours - 1 - i : i;
+            if (ranges::count(series, wish) == 0) series[s] = wish;
+        }
+    return series;
+}
+
 }  // namespace loom

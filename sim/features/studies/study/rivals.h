@@ -20,6 +20,10 @@ bool searchesPlans(const Spec& scheduler);
 // Whether its decisions may depend on the seed.
 bool mayDrawNumbers(const Spec& scheduler);
 
+// The colour and the marker of each scheduler, as a number below 8 while there are no more schedulers. The user's own come first,
+// and the usual rivals have fixed ones, so that they look the same in all figures of a paper.
+std::vector<std::size_t> seriesOfSchedulers(const std::vector<Spec>& schedulers);
+
 // Whether it may decide by the true run times, which a real scheduler does not know. It opens a user's scheduler to ask it.
 bool isClairvoyant(const Scenario& scenario, const Spec& scheduler);
 // Names those that are; empty if all or none are.

@@ -93,7 +93,7 @@ std::vector<Standing> Contest::standings() const {
         standing.meanRank = standing.boundRatio = 0;
         for (std::size_t i = 0; i < cases_.size(); ++i) {
             const ContestCase& one = cases_[i];
-            ratios[i] = costs_[i][c] / bestCost(i);
+            ratios[i] = std::max(1.0, costs_[i][c] / bestCost(i));  // a broken constraint buys no gain
             standing.boundRatio += (one.lowerBound > 0 ? one.makespans[c] / one.lowerBound : 1) / count;
             std::size_t better = 0, equal = 0;
             for (std::size_t other = 0; other < contestants_.size(); ++other) {

@@ -139,7 +139,8 @@ ReportSection contestSection(const Contest& contest) {
                 {contest.metric().title, contest.metric().isMakespan()}));
     section.line(Text("vs first: the difference to the first row, as a geometric mean over the cases"));
     if (contest.hasConstraints())
-        section.line(Text("a result that misses the deadline or the budget ranks behind all that keep them"));
+        section.line(
+            Text("a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'"));
     if (ranges::any_of(contest.cases(), [](const ContestCase& one) { return ranges::count(one.values, 0.0) > 0; }))
         section.line(Text("a result is 0, so the percentages are of results that are raised by a hundredth of their range"));
     if (const double apart = contest.criticalDifference(); std::isfinite(apart))
