@@ -54,7 +54,12 @@ struct PlanOutcome {
     double comparedCost = kNone;  // the mean of PlanQuestion::costMeasure()
     RunBounds bounds{};           // of the first overloaded run, or else of the usual one
     bool isOverloaded = false;    // it cannot keep up with a steady load in the required share of the runs
+    // Exact formulas give the figure of every goal, so `met` and `interval` count no chance: all runs meet the goals, or none.
+    bool isSteadyState = false;
+    std::size_t metAsSimulated = 0;  // runs whose own, uncorrected values meet all goals
 
+    // No further runs could show that it meets the goals less often than in this share of them.
+    [[nodiscard]] bool isProven(double least) const { return isSteadyState ? enough : interval.low >= least; }
     [[nodiscard]] double share() const { return runs == 0 ? 0 : static_cast<double>(met) / static_cast<double>(runs); }
     [[nodiscard]] double median() const { return time[2]; }
     // None if the question does not observe the metric, or no run has it.

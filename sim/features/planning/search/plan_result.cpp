@@ -25,8 +25,10 @@ std::optional<std::size_t> PlanResult::openGoal() const {
         if (goal.isMetBy(answer().goals[i].median())) continue;
         const ModelError& error = goal.measure.error;
         const bool isMostlyUnexplained = question.subject->waits && waitsOfGoal(question, i).share(WaitCause::unexplained) > 0.5;
-        const bool hangsOnUnexplained =
-            goal.isMetBy(error.floors.ofKnown) && (isMostlyUnexplained || !goal.isMetBy(error.floors.ofAll));
+        // Downtime is inferred from idle nodes, so it is no sure floor in a log whose jobs are mostly held for unknown reasons.
+        const bool hangsOnUnexplained = isMostlyUnexplained
+                                            ? goal.isMetBy(error.floors.ofLimits)
+                                            : goal.isMetBy(error.floors.ofKnown) && !goal.isMetBy(error.floors.ofAll);
         if (!error.isKnown() || !goal.wantsLess() || !(hangsOnUnexplained || goal.isMetBy(predicted(chosen, i).low)))
             return std::nullopt;
         open = i;

@@ -16,10 +16,20 @@ namespace loom {
 
 namespace {
 
+// The question without the goals that more nodes lead away from, unless it has no others.
+PlanQuestion withoutCeilings(PlanQuestion question) {
+    const auto isCeiling = [](const PlanGoal& goal) {
+        return goal.wantsLess() ? goal.measure.isCost() || goal.measure.name == "nodes" : goal.measure.name == "utilisation";
+    };
+    if (!ranges::all_of(question.goals, isCeiling)) ranges::erase_if(question.goals, isCeiling);
+    return question;
+}
+
 // More nodes do not help an autoscaler that may not use them, or that starts them too late. So it gets another maximum, and the
 // question is then about its minimum.
 class AutoscalerLimits {
 public:
+    // The runner may judge by fewer goals than the question has.
     AutoscalerLimits(const PlanQuestion& question, const Spec& rule, PlanRunner& runner)
         : question_(question),
           runner_(runner),
@@ -56,8 +66,11 @@ private:
     // The least maximum that is enough with today's minimum. Where only nodes that all stay are enough, it is a quarter above
     // their number, so that the minimum can be lower. 0 if none is enough.
     [[nodiscard]] double sufficientMaximum() const {
+        const bool hasCeilings = runner_.question().goals.size() < question_.goals.size();
+        const double largest = settingNumber(question_.axes.front().values.back());
+        if (hasCeilings && outcomeOf(most_ != nullptr ? today_ : largest, false).enough) return 0;  // only a ceiling is missed
         for (const bool allStay : {false, true}) {
-            double tooFew = today_ - 1, enough = std::max(4 * today_, settingNumber(question_.axes.front().values.back()));
+            double tooFew = today_ - 1, enough = std::max(4 * today_, largest);
             if ((!allStay && most_ == nullptr) || !outcomeOf(enough, allStay).enough) continue;
             while (enough - tooFew > 1) {
                 const double middle = std::floor((tooFew + enough) / 2);
@@ -134,7 +147,9 @@ Status searchPlan(const PlanQuestion& question, RunCache& cache, Progress& progr
             return raceCells(*ample, cache, progress, publish);
     }
     if (Status trimmed = trimResources(*first, *equipped, cache, progress); !trimmed) return trimmed;
-    PlanRunner runner(first->question, cache, progress);
+    // The bisection for a maximum needs goals that every larger one meets too. The race then judges by all.
+    const PlanQuestion judged = first->answer().enough ? first->question : withoutCeilings(first->question);
+    PlanRunner runner(judged, cache, progress);
     if (const Autoscaling& scaling = question.subject->file->autoscaling;
         question.growsSizes && scaling.rule && scaling.pools.empty())
         if (const std::optional<PlanQuestion> second =

@@ -185,6 +185,7 @@ bool isPlainQueue(const Scenario& scenario, const ArrivalProcess& jobs) {
                         of.begins, of.billing.prices, of.plan, of.baseFolder);
     };
     basics(plain) = basics(file);
+    plain.taskChanges.speedups = file.taskChanges.speedups;  // `jobs` has their effect
     const NodeInfo& first = scenario.platform->node(NodeId(0));
     for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
         if (const NodeInfo& node = scenario.platform->node(NodeId(n)); node.speed != first.speed || node.memory != first.memory)
@@ -256,7 +257,7 @@ std::vector<double> steadyStateOf(const Scenario& scenario, const RunBounds& bou
     const double speed = speedOfCores(*scenario.platform) / scenario.platform->totalCores();
     std::optional<SteadyQueue> queue;
     if (isServedInOrder(scenario, jobs)) queue.emplace(jobs, speed, bounds.coreLoad);
-    const bool isExact = queue && queue->isExponential() && isPlainQueue(scenario, jobs);  // it is M/M/c
+    const bool isExact = queue && isErlangQueue(scenario);
     if (queue && !isExact && !endsBeforeItSettles(scenario, jobs, speed, bounds.coreLoad, queue->variability())) queue.reset();
     for (std::size_t i = 0; i < metrics.size(); ++i) {
         // A sample fills at its beginning and drains at its end.
@@ -276,6 +277,15 @@ std::vector<double> steadyStateOf(const Scenario& scenario, const RunBounds& bou
             values[i] = std::max(isExact && statistic->share != 1.0 ? 0 : values[i], queue->valueOf(*statistic));
     }
     return values;
+}
+
+bool isErlangQueue(const Scenario& scenario) {
+    const std::vector<ArrivalProcess> arrivals = lastingArrivalsOf(scenario);
+    if (arrivals.empty() || !hasOneSource(scenario.file)) return false;
+    const ArrivalProcess& jobs = arrivals.front();
+    constexpr double kAnyLoad = 0.5;
+    return isServedInOrder(scenario, jobs) && isPlainQueue(scenario, jobs) &&
+           SteadyQueue(jobs, scenario.platform->node(NodeId(0)).speed, kAnyLoad).isExponential();
 }
 
 LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals) {

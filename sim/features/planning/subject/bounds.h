@@ -41,6 +41,9 @@ RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject);
 std::vector<double> steadyStateOf(const Scenario& scenario, const RunBounds& bounds, std::span<const std::string> metrics,
                                   std::vector<double> values);
 
+// Whether the scenario is an M/M/c queue, whose steady state the formulas give exactly.
+bool isErlangQueue(const Scenario& scenario);
+
 // The settings that draw more jobs, where a generator states no end and no formula gives the steady state of the goals.
 struct LongerSample {
     PlanPoint settings;         // empty: the sample stays

@@ -13,6 +13,7 @@
 #include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/results/measures/task_statistic.h"
+#include "core/scenario/operations/money_amount.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/subject/log_subject.h"
 #include "sim/features/planning/subject/round_values.h"
@@ -226,6 +227,15 @@ Result<PlanGoal> parsePlanGoal(std::string_view typed, const PlanSubject& subjec
     if (measure->isTime() && (parts->isOfClock() || (namesEnd && parts->word != " within "))) {
         if (const Result<DueTime> due = parseDueTime(right)) return withDueTime(goal, *due, begins);
         if (right.find(':') != std::string_view::npos) return failure("'%1' is not a time of day", {right});
+    }
+    std::string amount(right);
+    if (const double months = measure->isCost() ? takePeriod(amount) : 0; months > 0) {
+        const Result<PlanMeasure> monthly = planMeasureOf(kPlanMonthlyCost, subject);
+        const Result<double> limit = monthly ? parseCostLimit(amount, currency) : monthly.error();
+        if (!limit) return limit.error();
+        goal.measure = *monthly;
+        goal.limit = *limit / months;
+        return goal;
     }
     const bool ofMoney = measure->isCost() || measure->unit == MeasureUnit::money;
     const Result<double> limit = ofMoney ? parseCostLimit(right, currency) : parseMeasureLimit(right, measure->unit);

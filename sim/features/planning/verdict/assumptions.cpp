@@ -199,6 +199,15 @@ bool missesOnlyCost(const PlanQuestion& question, const PlanOutcome& cell) {
     return cell.runs > 0 && cell.unfinished == 0 && !cell.isOverloaded;
 }
 
+// The configuration `ample`, which is enough, on the least number of nodes above `tooFew` that is.
+PlanOutcome withFewestNodes(const PlanOutcome& ample, std::uint32_t tooFew, std::size_t runs, PlanRunner& runner) {
+    const std::uint32_t step = std::max<std::uint32_t>(1, runner.question().subject->cluster.nodeStep);
+    std::vector<std::string> sizes;
+    for (std::uint32_t nodes = tooFew + step; nodes < ample.nodes; nodes += step) sizes.push_back(settingText(nodes));
+    const std::optional<PlanOutcome> least = runner.leastEnough(ample.point, kClusterNodes, sizes, 0, runs);
+    return least && least->enough ? *least : ample;
+}
+
 // The changes that would each lift one cause of missing the goals. That of the rules comes first.
 std::vector<LiftedCause> remediesOf(const PlanResult& result) {
     const PlanQuestion& question = result.question;
@@ -271,6 +280,8 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     };
     for (const LiftedCause& each : remedies) {
         PlanLimit alone = tried({each});
+        if (alone.lifted.enough && each.kind == LimitKind::nodes && !subject.isMixed)
+            alone.lifted = withFewestNodes(alone.lifted, nearest.nodes, runs, runner);
         if (alone.lifted.enough) return alone;
         if (each.kind == LimitKind::nodes && missesOnlyCost(question, alone.lifted)) return {LimitKind::budget};
         // Faster nodes would get round a limit and a shortage of nodes alike, and so hide both.

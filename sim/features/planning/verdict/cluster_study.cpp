@@ -8,12 +8,15 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/base/trim.h"
+#include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/importer.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/input_kind.h"
+#include "core/scenario/operations/money_amount.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/search/policy_changes.h"
@@ -229,6 +232,9 @@ private:
             !(question->choosesKinds() && shared->isJobQueue))
             host_.warn(
                 Message("the offers are not compared; that needs a steady load without a deadline, an autoscaler or --vary"));
+        if (!learns && question->purchase && question->purchase->growth.share > 0 && request_.purchase.contains("growth"))
+            if (std::string growth(trim(plainTyped(request_.purchase.at("growth")))); takePeriod(growth) == 0)
+                host_.warn(Message("--growth names no period, so it is taken to be that of a year"));
         const auto isOfNetwork = [](const Axis& axis) { return axis.path.ends_with("bandwidth") || axis.path == "network"; };
         if (const Scenario& scenario = *shared->scenario;
             (!request_.input.overrides.network.empty() || ranges::any_of(question->axes, isOfNetwork)) &&

@@ -77,8 +77,8 @@ private:
         // A size above a proven answer gets few runs, and needs no proof of its own.
         const PlanOutcome& answer = result_.answer();
         bool isSure = !isBestCase(question_, cell) &&
-                      (cell.interval.low >= question_.share ||
-                       (cell.met == cell.runs && cell.nodes > answer.nodes && answer.interval.low >= question_.share));
+                      (cell.isProven(question_.share) ||
+                       (cell.met == cell.runs && cell.nodes > answer.nodes && answer.isProven(question_.share)));
         for (std::size_t i = 0; i < question_.goals.size(); ++i)
             if (const Prediction range = alone.predicted(0, i); question_.goals[i].measure.error.isKnown())
                 isSure = isSure && question_.goals[i].isMetBy(range.low) && question_.goals[i].isMetBy(range.high);
@@ -167,7 +167,7 @@ private:
                                               : Text("Closest: %1"),
                                 {withKeptNodes(point->name, runs)}),
                         *point,
-                        !remark.empty() || runs.fixed
+                        !remark.empty() || runs.fixed || runs.isSteadyState
                             ? remark
                             : Message("The goals held in %1 of %2 %3.", {runs.met, runs.runs, runNoun(question_, true)})});
     }
@@ -234,10 +234,11 @@ private:
         const Message shortAction = advised().source < result_.outcomes.size()
                                         ? Message("Add %1", {nodesPhrase(added)})
                                         : Message("Change the policy%select{| and add %2}1", {added > 0, nodesPhrase(added)});
+        Message title = question_.titleOf(goal().measure);
+        if (!changedLogSentence(question_).empty()) title = Message("predicted %1", {title});
         Messages wordings;
         for (const Message& each : {action, shortAction})
-            wordings.insert(wordings.end(), {Message("%1 to cut the %2 from %3 to about %4.",
-                                                     {each, question_.titleOf(goal().measure), today, then}),
+            wordings.insert(wordings.end(), {Message("%1 to cut the %2 from %3 to about %4.", {each, title, today, then}),
                                              Message("%1 to meet the %plural{goal|goals}2.", {each, question_.goals.size()})});
         return briefest(wordings);
     }
@@ -298,6 +299,7 @@ private:
                                                                : 1,
                             safe});
         }
+        if (cell.isSteadyState) return steadyStateSentence(question_, cell);
         if (!cell.fixed)
             return Message("That held in %1 of %2 simulated %3%select{|, which are too few to prove %5}4%6.",
                            {cell.met, cell.runs, runNoun(question_, true), cell.interval.low < question_.share,
@@ -343,7 +345,8 @@ private:
                                     subject_.scenario->work.kind == WorkKind::graph && !subject_.scenario->report.replay;
         if (leadsWithOrder) sentences.push_back(orderOfPlan(result_));
         if (question_.assumesGoals) sentences.push_back(Message("The goal is assumed%hint{; --goal sets yours}."));
-        const Message assumed = question_.assumesGoals ? assumedGoalSentence(subject_) : Message();
+        const bool namesGoal = isMet || question_.statedGoals().size() == 1;  // else the answer may only say "the goals"
+        const Message assumed = question_.assumesGoals && namesGoal ? assumedGoalSentence(subject_) : Message();
         for (const Message& note : notesOnAnswer(result_))
             if (note.is(kLostFailures) || note.is(kFewRunsAffordable) || (note.is(kFewerNotTried) && result_.isCutShort))
                 sentences.push_back(note);

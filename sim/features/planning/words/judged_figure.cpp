@@ -35,14 +35,23 @@ Message judgedTitle(const PlanResult& result, std::size_t goal) {
     const PlanQuestion& question = result.question;
     Message title = titleOfGoal(question, question.goals[goal].measure);
     if (result.steady()) return title;
+    if (result.answer().isSteadyState) return Message("%1 in the steady state", {title});
     return {Text("%1 in %2 % of %3", "judged"), {title, formatNumber(100 * question.share), runNoun(question, true)}};
+}
+
+Message steadyStateSentence(const PlanQuestion& question, const PlanOutcome& cell) {
+    if (!cell.isSteadyState) return {};
+    return Message(
+        "The figures are long-run values of an M/M/c queue. Single %3 vary: on %5, %1 of %2 met the %plural{goal|goals}4.",
+        {cell.metAsSimulated, cell.runs, runNoun(question, true), question.goals.size(), nodesPhrase(cell.nodes)});
 }
 
 // Runs are too few while even the worst of them lies below the quantile with a probability above 5 %: fewer than 59 for 95 %.
 Message fewRunsPhrase(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal) {
     constexpr std::size_t kManyRuns = 100;
     const GoalOutcome& figures = cell.goals[goal];
-    const bool isExact = cell.fixed || (figures.isByFormula && figures.quantiles.front() == figures.quantiles.back());
+    const bool isExact =
+        cell.fixed || cell.isSteadyState || (figures.isByFormula && figures.quantiles.front() == figures.quantiles.back());
     if (isExact || cell.runs >= kManyRuns || std::pow(question.share, cell.runs) <= 0.05) return {};
     return {Text("only %1 %2", "few runs"), {cell.runs, runNoun(question, cell.runs > 1)}};
 }
@@ -50,10 +59,16 @@ Message fewRunsPhrase(const PlanQuestion& question, const PlanOutcome& cell, std
 Message nearMissPhrase(const PlanQuestion& question, const PlanOutcome& cell) {
     Message miss = shortOfGoalsPhrase(question, cell, cell.nodes == 1);
     if (cell.goals.empty() || cell.isOverloaded || !question.goals[cell.weakestGoal()].measure.isCost()) return miss;
-    Messages met;
-    for (std::size_t i = 0; i < question.statedGoals().size(); ++i)
-        if (i != cell.weakestGoal() && reachesShare(cell.goals[i].met, cell.runs, question.share))
+    Messages met, missed;
+    for (std::size_t i = 0; i < question.statedGoals().size(); ++i) {
+        if (i == cell.weakestGoal()) continue;
+        if (reachesShare(cell.goals[i].met, cell.runs, question.share))
             met.push_back(goalPhrase(question.goals[i], question, cell.nodes == 1));
+        else
+            missed.push_back(goalPhrase(question.goals[i], question));
+    }
+    if (!missed.empty())
+        miss = Message("%1, and %select{are|is}3 not enough to %2 either", {miss, joinAsList(missed), cell.nodes == 1});
     return met.empty() ? miss : Message(Text("%1, but %2", "goals"), {joinAsList(met), miss});
 }
 
@@ -63,12 +78,27 @@ bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {
                       cell.nodes * quantityAt(cell.point, kClusterCores, Dimension::number, subject.cluster.cores));
 }
 
+Message changedLogSentence(const PlanQuestion& question) {
+    const ScenarioFile& file = *question.subject->file;
+    const auto* log = std::get_if<FileReference>(&file.workload);
+    const PlanMeasure time = question.timeMeasure();
+    const bool isFaster = !file.taskChanges.speedups.empty();
+    if (log == nullptr || time.error.recordedNodes == 0 || (!isFaster && log->assume.demand.total() == 1)) return {};
+    PlanQuestion spelt = question;
+    spelt.spellsOutMetrics = true;
+    return Message(
+        "The log records a %1 of %2; the figures here, also for today's nodes, are predictions for the stated "
+        "%select{demand|speed-up}3.",
+        {spelt.titleOf(time), formatDuration(time.error.recorded), isFaster});
+}
+
 Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell) {
     const std::vector<RecordedRatio>& ratios = question.subject->errorOfEnd.ratios;
     const bool isLengthened =
         !question.subject->misfit.empty() && ranges::any_of(ratios, [](const RecordedRatio& each) { return each.ratio > 1; });
     return joinSentences(
-        {question.subject->misfit, isLengthened ? Text("The plan's times are corrected by that ratio.") : Message(),
+        {changedLogSentence(question), question.subject->misfit,
+         isLengthened ? Text("The plan's times are corrected by that ratio.") : Message(),
          isBestCase(question, cell)
              ? Text("Tasks may slow each other; a second run on another number of workers would tell%hint{ (--also)}.")
              : Message()});
@@ -105,7 +135,9 @@ Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::s
     else if (!measure.error.ratios.empty())
         why = Message("The plan corrects each simulation by the %select{recorded runs|further logs}1.",
                       {question.subject->scenario->system != nullptr});
-    if (!cell.fixed && (why.empty() || figures.judged != figures.median()))
+    if (cell.isSteadyState)
+        why = joinSentences({why, steadyStateSentence(question, cell)});
+    else if (!cell.fixed && (why.empty() || figures.judged != figures.median()))
         why = joinSentences({why, Message("The plan's figure holds in %1 % of %2, and this is %select{a typical|the worst}3 one.",
                                           {formatNumber(100 * question.share), runNoun(question, true), isWorst})});
     return {Message("In this run the %1 is %2, and the plan says %3.", {title, ofRun, ofPlan}), why};

@@ -11,6 +11,8 @@ namespace loom {
 std::size_t chartedGoal(const PlanResult& result);
 // "makespan", or "finish time in 95 % of nights".
 Message judgedTitle(const PlanResult& result, std::size_t goal);
+// Of a configuration in its steady state: that formulas judge it, and how its runs fared. Else empty.
+Message steadyStateSentence(const PlanQuestion& question, const PlanOutcome& cell);
 // "only 16 nights", if those are too few for the judged quantile; else empty.
 Message fewRunsPhrase(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal);
 // "finish within 3 h, but give cost 21 EUR": what follows the name of the configuration that comes closest to the goals.
@@ -22,6 +24,8 @@ Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::s
 bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell);
 // What the record of a run leaves open about the configuration's time; may be empty.
 Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell);
+// What a log records, if the scenario states faster jobs or another demand, so that no figure of the plan is that. Else empty.
+Message changedLogSentence(const PlanQuestion& question);
 // The answer's value of what was minimised; empty if that is a cost, the size or the goal.
 Message minimisedSentence(const PlanResult& result, std::size_t goal);
 

@@ -24,11 +24,13 @@ ReportValue planHeadData(const PlanResult& result, const Message& sentence) {
 }
 
 ReportValue planShareData(const PlanOutcome& cell) {
-    return ReportValue::object({{"runs", cell.runs},
-                                {"met", cell.met},
-                                {"share", cell.share()},
-                                {"shareLow", cell.interval.low},
-                                {"shareHigh", cell.interval.high}});
+    ReportValue data = ReportValue::object({{"runs", cell.runs},
+                                            {"met", cell.met},
+                                            {"share", cell.share()},
+                                            {"shareLow", cell.interval.low},
+                                            {"shareHigh", cell.interval.high}});
+    if (cell.isSteadyState) data["metAsSimulated"] = cell.metAsSimulated;
+    return data;
 }
 
 ReportValue planEvidenceData(const Evidence& evidence) {

@@ -187,7 +187,7 @@ Text verdictOfCell(const PlanResult& result, std::size_t index) {
     if (cell.nodes == 0) return cell.tooSmall ? Text("too small", "verdict") : Text("cannot run", "verdict");
     if (!cell.enough) return cell.unfinished == cell.runs ? Text("does not end", "verdict") : Text("not enough", "verdict");
     if (index == result.chosen) return Text("the answer", "verdict");
-    return cell.interval.low >= result.question.share ? Text("enough", "verdict") : Text("enough so far", "verdict");
+    return cell.isProven(result.question.share) ? Text("enough", "verdict") : Text("enough so far", "verdict");
 }
 
 Text assumptionName(AssumptionKind kind) {
@@ -223,7 +223,9 @@ double longerMedian(double longest, const PlanOutcome& cell) {
 ReportColumn planShareColumn() { return {.title = Text("goals met")}; }
 
 ReportCell planShareCell(const PlanOutcome& cell) {
-    return {cell.share(), !cell.fixed ? percentPhrase(cell.share()) : cell.enough ? Text("yes") : Text("no")};
+    return {cell.share(), !cell.fixed && !cell.isSteadyState ? percentPhrase(cell.share())
+                          : cell.enough                      ? Text("yes")
+                                                             : Text("no")};
 }
 
 ReportColumn planCostColumn(const PlanQuestion& question) {

@@ -144,7 +144,7 @@ private:
                 "Expect the %1 to be %2%3%4.",
                 {made_.metricTitle, value(answer_.outcome), range.empty() ? range : Message(Text(" (%1)", "plan"), {range}),
                  purchase_.now && purchase_.now->cause.empty() && !answer_.isToday()
-                     ? Message(", against %1 today", {value(*purchase_.now)})
+                     ? Message(", against %1 without a purchase", {value(*purchase_.now)})
                      : Message()}));
         if (terms_.seeksBest && !answer_.outcome.enough)
             lines.push_back(Message("The goal is missed: %1.", {missClause(answer_)}));

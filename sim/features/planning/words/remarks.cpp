@@ -2,10 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <tuple>
 #include <utility>
 
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/model/graph/graph_measures.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/kept_nodes.h"
@@ -17,6 +20,7 @@
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/subject/round_values.h"
+#include "sim/features/planning/words/judged_figure.h"
 
 namespace loom {
 
@@ -39,6 +43,7 @@ Message standingClause(const PlanQuestion& question, const PlanOutcome& cell) {
 
 Message remarkOnCell(const PlanQuestion& question, const PlanOutcome& cell) {
     if (cell.unfinished == cell.runs) return {};
+    if (cell.isSteadyState) return steadyStateSentence(question, cell);
     if (cell.fixed) return Message("That is %select{not enough|enough}1.", {cell.enough});
     if (cell.unfinished == 0) return {Text("Usually %1.", "plan"), {standingClause(question, cell)}};
     return Message("%1 of %2 %3 do not finish: %4.", {cell.unfinished, cell.runs, runNoun(question, true), cell.failure});
@@ -76,9 +81,8 @@ Message otherSizeSentence(const PlanResult& result) {
     }
     const bool isCheapest = question.objective && question.objective->isCost();
     if (!isCheapest && !result.cheaper && cheapest->comparedCost * kNoticeableFactor < result.answer().comparedCost)
-        return Message(
-            "With %1 the goals %select{seem to be|are}3 met too, and for less: %2.",
-            {nodesPhrase(cheapest->nodes), costWithPeriod(question, *cheapest), cheapest->interval.low >= question.share});
+        return Message("With %1 the goals %select{seem to be|are}3 met too, and for less: %2.",
+                       {nodesPhrase(cheapest->nodes), costWithPeriod(question, *cheapest), cheapest->isProven(question.share)});
     std::uint32_t knee = fastest->nodes;
     for (const PlanOutcome& cell : result.outcomes)
         if (hasUsualRun(cell) && timeOf(cell) <= timeOf(*fastest) * kNoticeableFactor) knee = std::min(knee, cell.nodes);
@@ -136,6 +140,44 @@ bool isChainOfOneSeed(const PlanResult& result) {
     return false;
 }
 
+// Whether two tasks that cannot stand for each other have equally long chains ahead, by which list schedulers order them.
+bool hasTiedTasks(const TaskGraph& graph) {
+    const auto work = [&](TaskId task) { return graph.work(task); };
+    const auto free = [](EdgeId) { return 0.0; };
+    const std::vector<double> ahead = upwardRanks(graph, work, free), behind = downwardRanks(graph, work, free);
+    const auto traits = [&](TaskId task) {
+        return std::tuple(graph.work(task), graph.cores(task), graph.memory(task), behind[task.index()]);
+    };
+    std::map<double, TaskId> first;
+    for (std::size_t i = 0; i < ahead.size(); ++i)
+        if (traits(first.try_emplace(ahead[i], TaskId(i)).first->second) != traits(TaskId(i))) return true;
+    return false;
+}
+
+// The answer or the size below it ends so near the deadline that the scheduler's ties may decide between them.
+Message tiesSentence(const PlanResult& result) {
+    constexpr double kNarrowMargin = 0.03;  // of the time allowed; assumed
+    const PlanQuestion& question = result.question;
+    const PlanSubject& subject = *question.subject;
+    const auto isNarrow = [&](std::size_t index) {
+        const PlanOutcome& cell = result.outcomes[index];
+        for (std::size_t i = 0; i < cell.goals.size() && cell.fixed; ++i)
+            if (const PlanGoal& goal = question.goals[i];
+                goal.isDeadline() && std::abs(cell.goals[i].judged - goal.limit) < kNarrowMargin * goal.limit)
+                return true;
+        return false;
+    };
+    if (!hasWorkloadSource<FileReference>(*subject.file) || orderOfPlan(result).empty() ||
+        !(isNarrow(result.chosen) || isNarrow(result.rival.value_or(result.chosen))))
+        return {};
+    const Result<std::unique_ptr<Scheduler>> scheduler = makeScheduler(subject.file->scheduler);
+    if (!scheduler || !(*scheduler)->isStatic() || !hasTiedTasks(*subject.scenario->graph)) return {};
+    return Message(
+        "The decision is close, and %1 takes tasks of equal priority in the order of the file; another order may change "
+        "the answer.",
+        {subject.file->scheduler.name});
+}
+
 // A configuration that empties the batteries early would look fast and cheap.
 bool mayOverlookDroppedTasks(const PlanQuestion& question) {
     const Scenario& scenario = *question.subject->scenario;
@@ -158,6 +200,7 @@ Messages notesOnAnswer(const PlanResult& result) {
     if (const double usable = subject.file->batch.usable; todayIn(result) != nullptr && (1 - usable) * subject.cluster.nodes >= 1)
         notes.push_back(Message("Only %1 of today's nodes, and of any that are added, are taken to be usable.",
                                 {Message(kInPercent, {formatNumber(100 * usable, 3)})}));
+    if (Message ties = tiesSentence(result); !ties.empty()) notes.push_back(std::move(ties));
     if (isChainOfOneSeed(result))
         notes.push_back(
             Message("The limit of %1 is that of the scenario's seed. Other seeds draw other tasks, and some end sooner.",
@@ -196,7 +239,7 @@ Messages notesOnAnswer(const PlanResult& result) {
         notes.push_back(
             Message("Times leave out the requests of devices that have left or run out of battery; add the goal 'dropped < 1' to "
                     "count them."));
-    if (result.settled && answer.enough && answer.interval.low < question.share)
+    if (result.settled && answer.enough && !answer.isProven(question.share))
         notes.push_back(answer.runs == question.maxRuns && answer.runs < kMaxRunsOfCell && question.share < 1
                             ? Message("More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.")
                             : Message("A larger configuration is safer."));
@@ -243,6 +286,10 @@ ReportSection describeRuns(const PlanResult& result, const SettingNames& names) 
         return section;
     }
     section.line(Message(Text("%1 %2 simulated", "plan"), {result.runs, runNoun(result.question, true)}));
+    if (answer.isSteadyState) {
+        section.line(steadyStateSentence(result.question, answer));
+        return section;
+    }
     section.line(Message("With %1 the share lies between %2 and %3 (95 % interval).",
                          {cellLabel(result, result.chosen, names), percentPhrase(answer.interval.low),
                           percentPhrase(std::min(1.0, std::ceil(answer.interval.high * 100 - 1e-9) / 100))}));

@@ -63,15 +63,16 @@ Message settingsPhrase(const PlanPoint& settings, const SettingNames& names) {
 // The value of the goal `advised` has been said before.
 Message goalsMetClause(const PlanQuestion& question, const Message& name, const PlanOutcome& cell,
                        std::optional<std::size_t> advised = {}) {
+    const bool hasOneValue = cell.fixed || cell.isSteadyState;
     Messages goals;
     for (std::size_t i = 0; i < question.goals.size(); ++i) {
         const PlanGoal& goal = question.goals[i];
         goals.push_back(goalPhrase(goal, question, cell.nodes == 1));
-        if (cell.fixed && !goal.measure.isCost() && i != advised)
+        if (hasOneValue && !goal.measure.isCost() && i != advised)
             goals.back() += Message(Text(" (%1)", "plan"), {planValueText(cell.goals[i].median(), goal.measure, question)});
     }
     const bool hasCost = hasUsefulCost(question, cell);
-    if (cell.fixed)
+    if (hasOneValue)
         return {Text("%1 %2%select{|, for %3}4", "goals met"),
                 {name, joinAsList(goals), costWithPeriod(question, cell), hasCost}};
     return {Text("%1 %2 in %3 of %4 (%5%6)%select{|, %7}8", "goals met"),
@@ -134,8 +135,9 @@ Message nothingEnoughSentence(const PlanResult& result, const SettingNames& name
          : doubtful                          ? 1
                                              : 0,
          goalsPhrase(question),
-         cell.fixed ? Message()
-                    : Message(Text(" in %1 % of %2", "asked for"), {formatNumber(question.share * 100), runNoun(question, true)}),
+         cell.fixed || cell.isSteadyState
+             ? Message()
+             : Message(Text(" in %1 % of %2", "asked for"), {formatNumber(question.share * 100), runNoun(question, true)}),
          cellPhrase(result, result.chosen, names), best});
 }
 
@@ -303,7 +305,7 @@ Message shortOfGoalsPhrase(const PlanQuestion& question, const PlanOutcome& cell
     if (cell.isOverloaded) return Message("cannot keep up: %1", {overloadClause(cell)});
     const std::size_t weakest = cell.weakestGoal();
     const PlanGoal& goal = question.goals[weakest];
-    if (cell.fixed) {
+    if (cell.fixed || cell.isSteadyState) {
         const Message value = planValueText(cell.goals[weakest].median(), goal.measure, question);
         if (!goal.measure.isEnd())
             return Message("%select{give|gives}3 %1 %2", {question.titleOf(goal.measure), value, singular});
@@ -372,6 +374,9 @@ Message checkSentence(const PlanResult& result, const PlanCheck& check) {
     if (fresh.fixed && drawsOnlyPlacements(*result.question.subject->scenario))
         return Message("A second seed gives the same result, so no further seeds were tried.");
     if (fresh.fixed) return Message("Nothing is random, so every other seed gives the same run.");
+    if (fresh.isSteadyState)
+        return Message("No seed changes the formulas' answer. Of %1 single %2 with fresh seeds, %3 met the goals.",
+                       {fresh.runs, runNoun(result.question, true), fresh.metAsSimulated});
     const Message verdict =
         check.inside  ? Message("That is inside the answer's interval.")
         : check.holds ? Message("That is outside the answer's interval, but no further from its share than chance explains.")

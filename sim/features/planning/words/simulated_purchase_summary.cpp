@@ -9,6 +9,7 @@
 #include "sim/features/planning/verdict/simulated_purchase.h"
 #include "sim/features/planning/words/advice.h"
 #include "sim/features/planning/words/bottleneck.h"
+#include "sim/features/planning/words/judged_figure.h"
 #include "sim/features/planning/words/node_phrases.h"
 #include "sim/features/planning/words/plan_evidence.h"
 #include "sim/features/planning/words/purchase_dates.h"
@@ -26,6 +27,7 @@ void describeRecord(const PlanResult& result, PurchaseWording& wording) {
     const PlanSubject& subject = *question.subject;
     wording.frame.risks.push_back(Message("The jobs are taken to stay like those of the record, which covers %1.",
                                           {roughDuration(subject.scenario->recordedMakespan.value_or(subject.makespan))}));
+    wording.gravest.push_back(changedLogSentence(question));
     wording.isUndecided = ranges::any_of(result.outcomes, [&](const PlanOutcome& cell) {
         return PlanResult{question, {cell}}.openGoal().has_value();
     });
@@ -115,7 +117,10 @@ PlanSummary summaryOf(const Purchase& purchase, const PlanResult& result) {
     if (hasOffers)
         frame.risks.push_back(Message("A core of each offer is taken to be as fast as one of %select{today's|the scenario's}1.",
                                       {purchase.terms.today == 0}));
-    if (const PlanOutcome& cell = result.answer(); !cell.fixed)
+    if (const PlanOutcome& cell = result.answer(); cell.isSteadyState)
+        frame.risks.insert(frame.risks.begin(),
+                           Message("The figures are the long-run values of an M/M/c queue; single runs vary."));
+    else if (!cell.fixed)
         frame.risks.insert(
             frame.risks.begin(),
             Message("The figures are those that %1 of %2 random runs reach%select{|, which are too few to prove that "
