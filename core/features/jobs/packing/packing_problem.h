@@ -51,6 +51,7 @@ struct PodNodeKind {
 struct PodSpread {
     int maxSkew = 0;  // 0: the term is one of anti-affinity
     std::size_t minDomains = 1;
+    bool honoursTaints = false;  // a lost node is tainted, so it then no longer counts
 };
 
 using KindCounts = std::vector<std::uint32_t>;  // nodes by kind
@@ -71,6 +72,15 @@ struct PackingProblem {
     std::size_t resources = kCommonPodResources, rules = 0, types = 0, zones = 0;
 
     [[nodiscard]] const PodShape& shapeOf(std::uint32_t pod) const { return shapes[pods[pod].shape]; }
+    [[nodiscard]] bool spreadsOverHosts() const {
+        for (std::size_t term = 0; term < spreadOfTerm.size(); ++term)
+            if (spreadOfTerm[term].maxSkew > 0 && topologyOfTerm[term] == kNoPlace) return true;
+        return false;
+    }
+    // Whether a lost node goes on counting for some topology spread, as one without pods.
+    [[nodiscard]] bool countsLostNodes() const {
+        return std::ranges::any_of(spreadOfTerm, [](const PodSpread& each) { return each.maxSkew > 0 && !each.honoursTaints; });
+    }
     // The nodes of `counts` outside the control plane, and those of them that are not there today.
     [[nodiscard]] std::uint32_t workers(const KindCounts& counts) const {
         std::uint32_t sum = 0;

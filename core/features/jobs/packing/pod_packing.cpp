@@ -109,22 +109,26 @@ public:
         }
     }
 
-    // Finds other nodes for the pods of one, and then puts them back. Returns the pods for which there is none.
-    PodIndices tryWithout(std::uint32_t lost, const PodIndices& pods) {
-        PodIndices stranded;
-        for (const std::uint32_t pod : pods) move(pod, kNoPlace);
-        spread_.close(problem_.kinds[packing_.kindOfNode[lost]], lost);
+    // Finds other nodes for the pods of the sorted `lost` ones, and then puts them back. Returns the pods that found none.
+    PodIndices tryWithout(const std::vector<std::uint32_t>& lost, const std::vector<PodIndices>& podsOfNode) {
+        PodIndices pods, stranded;
+        for (const std::uint32_t node : lost) {
+            for (const std::uint32_t pod : podsOfNode[node]) move(pods.emplace_back(pod), kNoPlace);
+            spread_.close(problem_.kinds[packing_.kindOfNode[node]], node);
+        }
         for (const std::uint32_t pod : pods) {
             const PodShape& shape = problem_.shapeOf(pod);
             const std::vector<std::uint32_t>& nodes = ofRule_[shape.rule];
             // The spare nodes come last.
-            const auto found =
-                std::find_if(nodes.rbegin(), nodes.rend(), [&](auto node) { return node != lost && fits(shape, node); });
+            const auto found = std::find_if(nodes.rbegin(), nodes.rend(), [&](auto node) {
+                return !std::ranges::binary_search(lost, node) && fits(shape, node);
+            });
             move(pod, found != nodes.rend() ? *found : openFor(shape));
             if (packing_.nodeOfPod[pod] == kNoPlace) stranded.push_back(pod);
         }
-        spread_.open(problem_.kinds[packing_.kindOfNode[lost]], lost);
-        for (const std::uint32_t pod : pods) move(pod, lost);
+        for (const std::uint32_t node : lost) spread_.open(problem_.kinds[packing_.kindOfNode[node]], node);
+        for (const std::uint32_t node : lost)
+            for (const std::uint32_t pod : podsOfNode[node]) move(pod, node);
         return stranded;
     }
 
@@ -217,7 +221,7 @@ public:
             if (const std::uint32_t home = problem_.pods[pod].home; home != kNoPlace && homes[home] != kNoPlace)
                 if (today.fits(problem_.shapeOf(pod), homes[home])) today.move(pod, homes[home]);
         today.fill();
-        if (today.packing().kindOfNode.size() == homes.size() || !spreadsOverHosts()) offer(today.packing());
+        if (today.packing().kindOfNode.size() == homes.size() || !problem_.spreadsOverHosts()) offer(today.packing());
     }
 
     [[nodiscard]] const PodPacking& best() const { return best_; }
@@ -267,12 +271,6 @@ private:
         return std::ranges::max(lack) > 0;
     }
 
-    [[nodiscard]] bool spreadsOverHosts() const {
-        for (std::size_t term = 0; term < problem_.spreadOfTerm.size(); ++term)
-            if (problem_.spreadOfTerm[term].maxSkew > 0 && problem_.topologyOfTerm[term] == kNoPlace) return true;
-        return false;
-    }
-
     // Fills nodes one by one, or spreads the pods over so many of the best packing's workers, of which added ones go first.
     void attempt(const PackingOrder& order, std::optional<std::uint32_t> spreadOver) {
         std::vector<std::uint32_t> opened;
@@ -292,7 +290,7 @@ private:
             OpenNodes nodes(problem_, order, terms_);
             for (const std::uint32_t kind : opened) nodes.open(kind);
             spreadOver ? nodes.spread() : nodes.fill();
-            if (nodes.packing().kindOfNode.size() == opened.size() || !spreadsOverHosts()) return offer(nodes.packing());
+            if (nodes.packing().kindOfNode.size() == opened.size() || !problem_.spreadsOverHosts()) return offer(nodes.packing());
             opened = nodes.packing().kindOfNode;
         }
     }
@@ -327,6 +325,35 @@ private:
     PodPacking best_;
 };
 
+// As in a real cluster, only the pods of the lost node or zone move.
+NodeReserve reserveByMoving(const PackingProblem& problem, const PodPacking& packing, bool losesZone) {
+    const PackingOrder order(problem, 0);
+    PackingTerms terms{packing.counts};
+    OpenNodes nodes(problem, order, terms);
+    for (const std::uint32_t kind : packing.kindOfNode) nodes.open(kind);
+    // The control plane counts for topology spread, even without pods.
+    for (const std::uint32_t kind : problem.nodes)
+        if (problem.kinds[kind].isControlPlane && nodes.packing().counts[kind] < problem.listed[kind]) nodes.open(kind);
+    std::vector<PodIndices> podsOfNode(packing.kindOfNode.size());
+    for (const std::uint32_t pod : order.pods) {
+        nodes.move(pod, packing.nodeOfPod[pod]);
+        if (packing.nodeOfPod[pod] != kNoPlace) podsOfNode[packing.nodeOfPod[pod]].push_back(pod);
+    }
+    PodIndices worst;
+    const auto lose = [&](const std::vector<std::uint32_t>& lost) {
+        if (PodIndices stranded = nodes.tryWithout(lost, podsOfNode); stranded.size() > worst.size()) worst = std::move(stranded);
+    };
+    for (const std::uint32_t node : losesZone ? std::vector<std::uint32_t>() : nodesByLoad(packing, order)) lose({node});
+    for (terms.lostZone = 0; losesZone && terms.lostZone < problem.zones; ++terms.lostZone) {
+        std::vector<std::uint32_t> lost;
+        podsOfNode.resize(nodes.packing().kindOfNode.size());
+        for (std::uint32_t node = 0; node < podsOfNode.size(); ++node)
+            if (problem.kinds[nodes.packing().kindOfNode[node]].zone == terms.lostZone) lost.push_back(node);
+        lose(lost);
+    }
+    return {nodes.packing().counts, worst};
+}
+
 }  // namespace
 
 PodPacking packPods(const PackingProblem& problem, const Progress& progress) {
@@ -344,29 +371,13 @@ PodPacking placePods(const PackingProblem& problem, const Progress& progress) {
     return search.best();
 }
 
-// As in a real cluster, only the pods of the lost node move.
 NodeReserve reserveForNodeLoss(const PackingProblem& problem, const PodPacking& packing) {
-    const PackingOrder order(problem, 0);
-    const PackingTerms terms{packing.counts};
-    OpenNodes nodes(problem, order, terms);
-    for (const std::uint32_t kind : packing.kindOfNode) nodes.open(kind);
-    // The control plane counts for topology spread, even without pods.
-    for (const std::uint32_t kind : problem.nodes)
-        if (problem.kinds[kind].isControlPlane && nodes.packing().counts[kind] < problem.listed[kind]) nodes.open(kind);
-    std::vector<PodIndices> podsOfNode(packing.kindOfNode.size());
-    for (const std::uint32_t pod : order.pods) {
-        nodes.move(pod, packing.nodeOfPod[pod]);
-        if (packing.nodeOfPod[pod] != kNoPlace) podsOfNode[packing.nodeOfPod[pod]].push_back(pod);
-    }
-    PodIndices worst;
-    for (const std::uint32_t node : nodesByLoad(packing, order))
-        if (PodIndices stranded = nodes.tryWithout(node, podsOfNode[node]); stranded.size() > worst.size())
-            worst = std::move(stranded);
-    return {nodes.packing().counts, worst};
+    return reserveByMoving(problem, packing, false);
 }
 
-// All pods are packed anew without each zone in turn.
+// All pods are packed anew without each zone in turn, unless a topology spread then depends on where they were.
 NodeReserve reserveForZoneLoss(const PackingProblem& problem, const PodPacking& packing, const Progress& progress) {
+    if (problem.countsLostNodes()) return reserveByMoving(problem, packing, true);
     PackingProblem placed = problem;
     placed.pods.clear();
     PodIndices pods;

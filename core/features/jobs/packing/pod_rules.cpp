@@ -107,7 +107,8 @@ void PodTerms::add(TreeValue pod, std::string_view space, PodShape& shape) {
     for (const TreeValue& term : requiredSpreadsOf(spec)) {
         const auto whole = [&](const char* key) { return std::clamp(term[key].number().value_or(1), 1.0, 1e9); };
         if (knowsLabels_ || term["topologyKey"].text() == kHostnameLabel)
-            addTerm(term, {static_cast<int>(whole("maxSkew")), static_cast<std::size_t>(whole("minDomains"))});
+            addTerm(term, {static_cast<int>(whole("maxSkew")), static_cast<std::size_t>(whole("minDomains")),
+                           term["nodeTaintsPolicy"].text() == "Honor"});
     }
     // The plugin NodePorts lets pods share a port on different addresses. Here they do not.
     for (const char* list : {"containers", "initContainers"})
@@ -129,7 +130,7 @@ std::vector<bool> PodTerms::spreadsCounting(const KubernetesLabels& node, const 
         const auto hasKey = [&](TreeValue each) { return node.contains(each["topologyKey"].text()); };
         counts[term.number] = !knowsLabels_ || (ranges::all_of(requiredSpreadsOf(term.spec), hasKey) &&
                                                 (term.stated["nodeAffinityPolicy"].text() == "Ignore" || rule.selects(node)) &&
-                                                (term.stated["nodeTaintsPolicy"].text() != "Honor" || rule.tolerates(taints)));
+                                                (!spreads_[term.number].honoursTaints || rule.tolerates(taints)));
     }
     return counts;
 }

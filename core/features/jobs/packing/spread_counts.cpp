@@ -41,7 +41,8 @@ void SpreadCounts::open(const PodNodeKind& kind, std::uint32_t node) {
 
 void SpreadCounts::close(const PodNodeKind& kind, std::uint32_t node) {
     for (auto& [term, counts] : terms_)
-        if (const std::uint32_t domain = domainOf(term, kind, node); domain != kNoPlace && --counts.nodes[domain] == 0) {
+        if (const std::uint32_t domain = domainOf(term, kind, node);
+            domain != kNoPlace && --counts.nodes[domain] == 0 && problem_.spreadOfTerm[term].honoursTaints) {
             counts.pods.erase(domain);
             counts.leaveLevel(0);
         }

@@ -16,7 +16,8 @@ public:
     SpreadCounts(const PackingProblem& problem, std::uint32_t lostZone);
 
     void open(const PodNodeKind& kind, std::uint32_t node);
-    // A domain goes with its last node, until that is opened again. The node must be empty.
+    // The scheduler still lists a lost node, so its domain stays, without its pods. Only where a term honours taints does a
+    // domain go with its last node, until that is opened again. The node must be empty.
     void close(const PodNodeKind& kind, std::uint32_t node);
     // `change` is 1 for a pod that comes, and -1 for one that goes.
     void count(const PodShape& pod, const PodNodeKind& kind, std::uint32_t node, int change);

@@ -111,7 +111,15 @@ public:
                 if (keys_[i] == "money" || keys_[i] == "memory") numbers_.learn(numberIn(all.cell(i)));
     }
 
-    Result<std::string> read(Messages& warnings) {
+    // `above` stands before the sheet's first row. A row above the heading may state the date, source or currency of all offers.
+    Result<std::string> read(SheetRows above, Messages& warnings) {
+        while (above.next() && above.line() < rows_.line()) {
+            const std::string key = keyOfTitle(above.cell(0).substr(0, above.cell(0).find(':'))),
+                              cell = plainTyped(above.cell(1));
+            const bool isOfSheet = key == "date" || key == "source" || (key == "currency" && !currencyIn(cell).empty());
+            if (above.cells().size() != 2 || !isOfSheet || !readFactOfSheet(key, key == "currency" ? currencyIn(cell) : cell))
+                warnings.push_back(Message("line %1, above the heading, is not used", {above.line()}));
+        }
         std::set<std::string> names;
         while (rows_.next()) {
             const std::string line = "line " + std::to_string(rows_.line());
@@ -145,6 +153,7 @@ public:
         for (const std::string& terms : otherTerms_)
             warnings.push_back(
                 Message("the terms '%1' are taken not to mean a spot offer; write 'spot' or 'yes' for one", {terms}));
+        if (!dates_.empty()) list_["date"] = *dates_.begin();
         if (!sources_.empty()) list_["source"] = joinTexts(sources_, ", ");
         for (std::size_t i = 0; i < keys_.size(); ++i)
             if (keys_[i].empty() && !titles_[i].empty()) warnings.push_back(Message("the column '%1' is not used", {titles_[i]}));
@@ -235,9 +244,17 @@ private:
                 cell, [](char c) { return std::string_view(kNotInOfferNames).find(c) != std::string_view::npos; }, '-');
             row[key] = cell;
             if (hasAny(small, {"spot"}) && ranges::count(keys_, "terms") == 0) row["terms"] = "spot";
-        } else if (key == "date") {
+        } else {
+            return readFactOfSheet(key, cell);
+        }
+        return Done{};
+    }
+
+    // These go into the list at the end, because a new key there moves the row that is being read.
+    Status readFactOfSheet(const std::string& key, const std::string& cell) {
+        if (key == "date") {
             if (!parseWallTime(cell.size() == 7 ? cell + "-01" : cell)) return failure("write the date as 2026-03-02 or 2026-03");
-            list_[key] = std::min(cell, list_.value(key, cell));
+            dates_.insert(cell);
         } else if (key == "currency") {
             currencies_.insert(currencyCode(cell));
         } else if (key == "source") {
@@ -254,7 +271,7 @@ private:
     std::vector<std::string> titles_, keys_;
     SheetRows rows_;
     SheetNumbers numbers_;
-    std::set<std::string> currencies_, sources_, otherTerms_;
+    std::set<std::string> currencies_, dates_, sources_, otherTerms_;
     nlohmann::ordered_json list_;
     bool statesPrice_ = false;  // the row has a single payment that is not called a fee
     bool statesRent_ = false;   // the row has a recurring price that is not called a running cost
@@ -286,7 +303,7 @@ Result<std::string> pricesOfOfferSheet(std::string_view content, Messages& warni
     });
     if (!heading)
         return failure("expected JSON, or a table of offers with the columns 'name', 'cores', and 'price' or 'rent per month'");
-    return OfferSheetReader(*heading).read(warnings);
+    return OfferSheetReader(*heading).read(SheetRows(*text, heading->separator()), warnings);
 }
 
 std::vector<std::string> cellsOfOffers(const std::string& list, const std::vector<double>& monthly) {

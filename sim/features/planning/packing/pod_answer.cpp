@@ -53,14 +53,18 @@ std::size_t leftAfterLoss(const PackingProblem& problem, const Progress& progres
     return least;
 }
 
-// Of several lost nodes, all but the last are of one type.
+// Of several lost nodes, all but the last are of one type. Pods that a topology spread ties to their zone need such spares in
+// each.
 std::size_t podsLeftOver(const PackingProblem& problem, const PodQuestion& question, const Progress& progress) {
     const std::uint32_t lostNodes = question.lostNodes;
     std::size_t most = lostNodes == 0 ? unplacedIn(placePods(problem, progress)) : leftAfterLoss(problem, progress);
     for (std::uint32_t zone = 0; question.losesZone && zone < problem.zones; ++zone)
         most = std::max(most, unplacedIn(placePods(withoutZone(problem, zone), progress)));
+    if (question.losesZone && problem.countsLostNodes())
+        most = std::max(most, reserveForZoneLoss(problem, placePods(problem, progress), progress).stranded.size());
+    const auto zones = static_cast<std::uint32_t>(problem.countsLostNodes() ? problem.zones : 1);
     for (const std::uint32_t type : lostNodes > 1 ? typesOfWorkers(problem) : std::vector<std::uint32_t>())
-        most = std::max(most, leftAfterLoss(withoutNodes(problem, type, lostNodes - 1), progress));
+        most = std::max(most, leftAfterLoss(withoutNodes(problem, type, zones * (lostNodes - 1)), progress));
     return most;
 }
 
@@ -71,14 +75,15 @@ KindCounts PodAnswer::byType(const KindCounts& counts) const {
     return sums;
 }
 
-// Each further loss may strike any type, so each type gets a spare node for it.
+// Each further loss may strike any type, so each type gets a spare node for it, and under a topology spread in each zone.
 KindCounts PodAnswer::countsWithSpares(const PodQuestion& question) const {
     if (question.lostNodes == 0) return question.losesZone ? reserveFor(question).counts : packing.counts;
     KindCounts counts = nodeLoss.counts;
-    std::set<std::uint32_t> types;
+    std::set<std::pair<std::uint32_t, std::uint32_t>> spared;  // type and zone
     for (std::size_t k = 0; k < counts.size(); ++k)
         if (const PodNodeKind& kind = snapshot.problem.kinds[k];
-            counts[k] > 0 && !kind.isControlPlane && types.insert(kind.type).second)
+            counts[k] > 0 && !kind.isControlPlane &&
+            spared.emplace(kind.type, snapshot.problem.countsLostNodes() ? kind.zone : 0).second)
             counts[k] += question.lostNodes - 1;
     return counts;
 }

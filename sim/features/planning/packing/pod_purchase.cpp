@@ -19,11 +19,17 @@ public:
         : question_(question), snapshot_(std::move(snapshot)), types_(std::move(types)), terms_(terms), progress_(progress) {}
 
     void write(const Message& source, bool listsNodes, PodStudy& study) const {
-        const double cores = snapshot_.requested[kPodCpu] / 1000 + snapshot_.requested[kPodMemory] / kBytesOfGib +
-                             0.1 * static_cast<double>(snapshot_.podNames.size());
+        double cores = snapshot_.requested[kPodCpu] / 1000 + snapshot_.requested[kPodMemory] / kBytesOfGib +
+                       0.1 * static_cast<double>(snapshot_.podNames.size());
+        cores *= question_.demand.total();
+        // Under a topology spread, a further node may help only once each zone has its spares.
+        for (const Offer& offer : terms_.offers)
+            if (snapshot_.problem.countsLostNodes())
+                cores =
+                    std::max(cores, static_cast<double>(snapshot_.problem.zones) * (question_.lostNodes + 1) * offer.size.cores);
         const Purchase purchase =
-            choosePurchase(terms_, {[&](const Mix& mix, double demand) { return outcomeOf(mix, demand, true); },
-                                    cores * question_.demand.total(), kPodsOfAllPackings / (1 + snapshot_.podNames.size()), true,
+            choosePurchase(terms_, {[&](const Mix& mix, double demand) { return outcomeOf(mix, demand, true); }, cores,
+                                    kPodsOfAllPackings / (1 + snapshot_.podNames.size()), true,
                                     [&](const Mix& mix, double demand) { return outcomeOf(mix, demand, false); }});
         const Mix& mix = purchase.answer().mix;
         PodSnapshot chosen = snapshotAt(mix, terms_.growth.factorAfter(terms_.horizon));
@@ -197,7 +203,8 @@ Status studyPodPurchase(PodQuestion question, const PodInput& input, const Scena
                          "a goal on the cost covers the whole cluster, but here only the new nodes are priced%hint{; give their "
                          "--budget, or --today replace}");
     const Message source =
-        joinSentences({sourceOfPods(input, *snapshot), prices ? sourceOfPrices(*prices, file.billing.prices) : Message()});
+        joinSentences({sourceOfPods(input, *snapshot),
+                       prices ? sourceOfPrices(*prices, file.billing.prices, question.prices.warnings) : Message()});
     PodPurchase(question, std::move(*snapshot), std::move(types), *terms, progress)
         .write(source, !input.nodes.listed.empty(), study);
     return Done{};

@@ -251,6 +251,10 @@ private:
                                 ? Message(kNoFewerNodes)
                                 : Message("The lower bound is %1 of these nodes, so a better packing could save at most %2.",
                                           {answer_.least, needed_ - answer_.least}));
+        if (problem_.countsLostNodes())
+            lines.push_back(
+                Message("A required topology spread counts all of today's zones. It also counts a lost node until that is "
+                        "deleted, unless its nodeTaintsPolicy is Honor."));
         lines.insert(lines.end(), snapshot_.doubts.begin(), snapshot_.doubts.end());
         if (snapshot_.finished > problem_.pods.size() + snapshot_.unfit)
             lines.push_back(

@@ -18,6 +18,7 @@
 #include "core/systems/system.h"
 #include "core/workloads/generator.h"
 #include "core/workloads/registry.h"
+#include "sim/features/planning/subject/resource_bound.h"
 
 namespace loom {
 
@@ -33,11 +34,11 @@ std::uint32_t commonWidthOf(const TaskGraph& graph) {
     return graph.cores(TaskId(0));
 }
 
-// The share of the cores that take work in the long run.
-double availableShareOf(const Scenario& scenario) {
+// The share of the cores that take work in the long run, if it comes in tasks of that width; 0 stands for any.
+double availableShareOf(const Scenario& scenario, std::uint32_t width) {
     const ScenarioFile& file = scenario.file;
     double share = 1;
-    if (const std::uint32_t width = commonWidthOf(*scenario.graph); width > 1 && !scenario.platform->sharesCores())
+    if (width > 1 && !scenario.platform->sharesCores())
         for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
             share -= 1.0 * (scenario.platform->node(NodeId(n)).cores % width) / scenario.platform->totalCores();
     if (!file.failures.crashes.empty()) {
@@ -243,7 +244,13 @@ RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject) {
     }
     if (period > 0 && (arrivals.empty() || !hasOneSource(scenario.file)))
         bounds.coreLoad = std::max(bounds.coreLoad, (1 - 1e-6) * bounds.work / period);
-    bounds.coreLoad *= slowdownIn(measures.run()) / availableShareOf(scenario);
+    double share = availableShareOf(scenario, commonWidthOf(*scenario.graph));
+    // Cores also stay idle where a node runs out of memory or devices first. Those may be the cores that are not usable anyway.
+    if (const double seconds =
+            bounds.coreLoad > 0 && hasOneSource(scenario.file) ? resourceBound(*scenario.graph, *scenario.platform) : 0;
+        bounds.work > 0 && seconds > (1 + 1e-6) * bounds.work)
+        share = std::min(share, bounds.work / seconds * availableShareOf(scenario, 0) / scenario.file.batch.usable);
+    bounds.coreLoad *= slowdownIn(measures.run()) / share;
     if (period > 0) bounds.linkLoad = bounds.link.seconds / period;
     return bounds;
 }

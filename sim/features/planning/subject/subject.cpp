@@ -22,6 +22,7 @@
 #include "sim/features/planning/subject/bounds.h"
 #include "sim/features/planning/subject/calibrate/batch_model.h"
 #include "sim/features/planning/subject/calibrate/past_replay.h"
+#include "sim/features/planning/subject/resource_bound.h"
 #include "sim/features/studies/sweep/unused_settings.h"
 #include "sim/session/recorded_runs.h"
 #include "sim/session/session.h"
@@ -81,7 +82,7 @@ bool hasAssumedCluster(const PlanSubject& subject) {
     Spec builder = *given;
     // A workflow that is opened alone gets the cores of its widest task.
     ranges::erase_if(builder.arguments, [&](const auto& argument) {
-        return argument.first == "cores" && subject.cluster.cores == subject.leastCores;
+        return argument.first == "cores" && subject.cluster.cores == subject.leastCores && !countsInstances(subject);
     });
     return builder == std::get<Spec>(ScenarioFile{}.platform);
 }
@@ -107,7 +108,8 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     const Scenario& scenario = *subject.scenario;
     if (const auto* log = std::get_if<FileReference>(&subject.file->workload);
         log != nullptr && subject.isSteadyLoad && scenario.recordedMakespan)
-        subject.recordedStretch = std::max(*scenario.recordedMakespan, areaBound(*scenario.graph, *scenario.platform)) /
+        subject.recordedStretch = std::max({*scenario.recordedMakespan, areaBound(*scenario.graph, *scenario.platform),
+                                            resourceBound(*scenario.graph, *scenario.platform)}) /
                                   (loadPeriodOf(measures).value_or(1) * log->assume.demand.total());
     if (scenario.system == nullptr && !subject.hasClients)
         subject.roomyNodes = nodesWithRoom(scenario, subject.cluster, subject.isMixed);

@@ -75,10 +75,10 @@ private:
         const double budget = terms_.budget.value_or(HUGE_VAL);
         if (terms_.seeksBest || (terms_.budget && (!cheapest || search.costOf(*cheapest) > budget * (1 + 1e-9)))) {
             chosen = search.bestWithin(budget);
-            // A cluster that is to be replaced competes only where it misses the goal too, since its own bill is not known.
+            // A cluster that is to be replaced does not compete for the best use of a budget, since its own bill is not known.
             const MixOutcome* kept = terms_.today > 0 ? &outcomeOf(nothing, demand_) : nullptr;
-            if (chosen && kept != nullptr && (mayKeep || (!kept->enough && !terms_.seeksBest)) && kept->cause.empty() &&
-                kept->strain <= outcomeOf(*chosen, demand_).strain)
+            if (chosen && kept != nullptr && (mayKeep || !terms_.seeksBest) && kept->cause.empty() &&
+                ((kept->enough && !terms_.seeksBest) || kept->strain <= outcomeOf(*chosen, demand_).strain))
                 chosen = nothing;
         }
         addOption(chosen ? *chosen : terms_.today > 0 ? nothing : cheapest ? *cheapest : search.alone(0));

@@ -6,6 +6,7 @@
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
+#include "core/features/readers/table/offer_sheet.h"
 #include "sim/features/planning/words/purchase_dates.h"
 #include "sim/features/planning/words/purchase_phrases.h"
 #include "sim/features/planning/words/sentence.h"
@@ -153,6 +154,9 @@ private:
             lines.insert(lines.begin(), Message("This %1%2%select{| if the load grows %4}3.",
                                                 {goal_, say_.lasting(answer_, false), grows(), growthPhrase(terms_.growth)}));
         if (purchase_.meetsGoals()) {
+            if (answer_.isToday() && !terms_.keepsToday && terms_.budget)
+                lines.push_back(
+                    Message("No replacement within the budget meets the goal. What today's cluster costs is not known."));
             if (answer_.isToday() && grows())
                 lines.push_back(Message("The load is taken to grow %1.", {growthPhrase(terms_.growth)}));
             lines.push_back(fasterGrowthSentence());
@@ -214,7 +218,7 @@ private:
                         monthsPhrase(std::max(1, longer))});
     }
 
-    // By their weight: the load, what is assumed in place of a fact, the range, the load's own, and the prices.
+    // By their weight: the load, what is assumed in place of a fact, the range, the prices, and the load's own.
     void addRisks() {
         const Message ofGrowth =
             grows()
@@ -237,16 +241,20 @@ private:
         risks.insert(risks.end(), assumed.begin(), assumed.end());
         if (wording_.assumesGoal && !terms_.seeksBest) risks.push_back(Message("The goal is assumed%hint{; --goal sets yours}."));
         risks.push_back(say_.rangeSentence());
-        risks.insert(risks.end(), made_.risks.begin(), made_.risks.end());
         std::erase(risks, Message());
         const bool isClose = purchase_.priceRise && purchase_.priceRise->share <= 0.1;
         risks.insert(isClose && risks.size() > 2 ? risks.begin() + 2 : risks.end(), say_.priceSentence());
+        risks.insert(risks.end(), made_.risks.begin(), made_.risks.end());
         if (!purchase_.isExhaustive && terms_.offers.size() > 1)
             risks.push_back(Message("Only the most promising mixes were tried, so another may cost a little less."));
         std::erase(risks, Message());
         made_.risks = risks;
         std::erase(risks, ofGrowth);
         made_.warnings.insert(made_.warnings.end(), risks.begin(), risks.end());
+        if (grows() && !terms_.seeksBest &&
+            ranges::any_of(purchase_.options, [](const PurchaseOption& each) { return each.outcome.enough && !each.missedFrom; }))
+            made_.warnings.push_back(
+                Message("Only the first %1 options were tested for how long they last.", {kMaxDatedOptions - 1}));
     }
 
     [[nodiscard]] ReportTable offersTable(const PurchaseSummary& shown) const {
@@ -365,13 +373,20 @@ ReportSection purchaseSection(const PlanSummary& summary) {
     return section;
 }
 
-Message sourceOfPrices(const PriceList& prices, const SheetSource& source) {
+Message sourceOfPrices(const PriceList& prices, const SheetSource& source, const Messages& warnings) {
     Messages parts{source.name.empty() ? Message("as typed into the scenario")
                                        : Message::verbatim(std::filesystem::path(source.name).filename().string()),
                    prices.origin.source.empty() ? Message() : Message(Text("from %1", "prices"), {prices.origin.source}),
                    prices.origin.date.empty() ? Message("without a date") : Message("dated %1", {prices.origin.date}),
                    prices.origin.example ? Message("only an example") : Message()};
-    return Message("Prices: %1.", {joinMessages(parts, Text("%1, %2", "list"))});
+    Messages said{Message("Prices: %1.", {joinMessages(parts, Text("%1, %2", "list"))})};
+    for (const Message& warning : warnings)
+        if (warning.contains(kOfferWithOpenPrice)) {
+            const std::vector<Message>& offer =
+                (warning.is(kOfferWithOpenPrice) ? warning : warning.arguments().front()).arguments();
+            said.push_back(Message("The offer '%1' is left out, because its price is '%2'.", {offer[0], offer[1]}));
+        }
+    return joinSentences(said);
 }
 
 }  // namespace loom

@@ -31,7 +31,7 @@ PlanSummary summaryOf(const Purchase& purchase, const PurchaseWording& wording);
 Message sentenceOfPurchase(const PlanSummary& summary);
 // The assumptions, the costs by year, and for programs the key "purchase". The summary must have a purchase.
 ReportSection purchaseSection(const PlanSummary& summary);
-// "Prices: quotes.csv, dated 2026-03."
-Message sourceOfPrices(const PriceList& prices, const SheetSource& source);
+// "Prices: quotes.csv, dated 2026-03." It also names the offers that the warnings of their sheet leave out.
+Message sourceOfPrices(const PriceList& prices, const SheetSource& source, const Messages& warnings);
 
 }  // namespace loom

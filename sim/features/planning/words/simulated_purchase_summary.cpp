@@ -107,6 +107,10 @@ PlanSummary summaryOf(const Purchase& purchase, const PlanResult& result) {
     if (!question.enlarged.empty())
         wording.clause = Message("; it also takes %1, whose cost is not included", {joinAsList(enlargedPhrases(question))});
     frame.risks.push_back(systemSentences(question));
+    if (purchase.terms.today == 0 && (countsInstances(subject) || subject.file->plan.contains("answer")))
+        frame.warnings.push_back(Message(
+            "The scenario's cluster of %1 is the default, so it does not count as today's%hint{; --today keep adds to it}.",
+            {nodesPhrase(subject.cluster.nodes)}));
     if (purchase.terms.growth.share > 0) wording.gravest.push_back(movedRecordSentence(subject));
     wording.gravest.push_back(largestNodeSentence(purchase, subject));
     const bool hasOffers = !purchase.terms.offers.front().isCopy;
@@ -167,8 +171,9 @@ Message sourceOfLoad(const PlanSubject& subject) {
             : Message(),
         isDated ? Message("recorded from %1 to %2", {dayOf(0), dayOf(scenario.recordedMakespan.value_or(0))}) : Message()};
     const PriceList* prices = scenario.tariff && scenario.tariff->prices ? &*scenario.tariff->prices : nullptr;
-    return joinSentences({Message("Data: %1.", {joinMessages(parts, Text("%1, %2", "list"))}),
-                          prices != nullptr ? sourceOfPrices(*prices, subject.file->billing.prices) : Message()});
+    return joinSentences(
+        {Message("Data: %1.", {joinMessages(parts, Text("%1, %2", "list"))}),
+         prices != nullptr ? sourceOfPrices(*prices, subject.file->billing.prices, scenario.warnings) : Message()});
 }
 
 }  // namespace loom
