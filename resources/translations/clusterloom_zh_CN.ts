@@ -5498,6 +5498,10 @@
         <source>%1 ranks first. Of the two that are shown:</source>
         <translation>%1 排名第一。在显示的两个之中：</translation>
     </message>
+    <message>
+        <source>Rejected: %1 of %2. The others are done after %3.</source>
+        <translation>%2 个中有 %1 个被拒绝。其余的在 %3 后完成。</translation>
+    </message>
 </context>
 <context>
     <name>RunMenus</name>
@@ -6447,6 +6451,10 @@
     <message>
         <source>%1 waits</source>
         <translation>%1 在等待</translation>
+    </message>
+    <message>
+        <source>pale: still to come, or not on the critical path</source>
+        <translation>浅色：尚未开始，或不在关键路径上</translation>
     </message>
 </context>
 <context>

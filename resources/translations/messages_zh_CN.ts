@@ -4,6 +4,8 @@
 <context><name>sources</name>
 <message><source>  only when the node was back</source>
   <translation>其中节点恢复后才发现的</translation></message>
+<message><source> %1 That is for %2 and the first seed.</source>
+  <translation>%1这是 %2 在第一个种子下的情况。</translation></message>
 <message><source> %1 other %plural{file is|files are}1 left out, such as %2.</source>
   <translation>另有 %1 个文件未使用，例如 %2。</translation></message>
 <message><source> (%1)</source>
@@ -28,8 +30,10 @@
   <translation>星号表示与该行最优者有显著差异（Wilcoxon 符号秩检验，Holm 校正，5%）。</translation></message>
 <message><source> By Condorcet's formula it takes %1 independent answers to each item.</source>
   <translation>按孔多塞公式，每道题需要 %1 份独立的回答。</translation></message>
-<message><source> In brackets are the runs that met the deadline and the budget; only a scheduler that met them most often can be best.</source>
-  <translation>括号内是满足截止时间和预算的运行次数；只有最常满足它们的调度器才可能是最佳者。</translation></message>
+<message><source> Each seed draws %1 %plural{week|weeks}1 of the log.</source>
+  <translation>每个种子从日志中抽取 %1 周。</translation></message>
+<message><source> In parentheses are the runs that met the deadline and the budget; only a scheduler that met them most often can be best.</source>
+  <translation>括号中是满足截止时间和预算的运行数；只有满足次数最多的调度器才能是最优的。</translation></message>
 <message><source> So few runs do not prove the %1 that were asked for.</source>
   <translation>这些运行还不足以证明所要求的 %1。</translation></message>
 <message><source> Tests need several seeds that change the scenario.</source>
@@ -136,8 +140,6 @@
   <translation>%1、%2</translation></message>
 <message><source>%1 %2 for %select{|at least }3%4%select{|, until %6}5.</source>
   <translation>%1 能 %2，%select{|至少}3可维持 %4%select{|，直到 %6}5。</translation></message>
-<message><source>%1 %2 from %3 to %4</source>
-  <translation>%1 %2：从 %3 到 %4</translation></message>
 <message><source>%1 %2 has no unit and counts as seconds; write %2s, %2min or %2h</source>
   <translation>%1 %2 没有单位，按秒计；请写 %2s、%2min 或 %2h</translation></message>
 <message><source>%1 %2 in %3 of %4 (%5%6)%select{|, %7}8</source><comment>goals met</comment>
@@ -292,6 +294,8 @@
   <translation>%1 张图像</translation></message>
 <message><source>%1 %plural{instance|instances}1</source>
   <translation>%1 个实例</translation></message>
+<message><source>%1 %plural{is|are}2 assumed to start in term %3, because a majority has elected the leader of that term.</source>
+  <translation>假定 %1 从任期 %3 开始，因为该任期的领导者是由多数派选出的。</translation></message>
 <message><source>%1 %plural{is|are}2 down, without a decision.</source>
   <translation>%1 已宕机，尚未决定。</translation></message>
 <message><source>%1 %plural{is|are}2 in doubt, and must wait for the coordinator.</source>
@@ -688,16 +692,16 @@
   <translation>%1 年</translation></message>
 <message><source>%1 %select{%plural{worker|workers}1|%plural{node|nodes}1|%plural{core|cores}1}2</source>
   <translation>%1 个%select{工作节点|节点|核}2</translation></message>
-<message><source>%1 %select{does not become|becomes}2 the leader of term %3; it has the %plural{vote|votes}5 of %4%select{|, but does not get a majority of them in time}6.</source>
-  <translation>%1 %select{未能成为|成为}2任期 %3 的领导者；它得到 %4 的选票%select{|，但未能及时收到其中的多数}6。</translation></message>
+<message><source>%1 %select{does not become|becomes}2 the leader of term %3; it has the %plural{vote|votes}5 of %4.</source>
+  <translation>%1 %select{未能成为|成为}2任期 %3 的领导者；它得到 %4 的选票。</translation></message>
 <message><source>%1 %select{is pending|fires}2, value %3</source>
   <translation>%1 %select{待触发|触发}2，值为 %3</translation></message>
 <message><source>%1 %select{less|more}2 a month</source>
   <translation>每月%select{少|多}2花 %1</translation></message>
+<message><source>%1 %select{mostly |}3%select{|long |short |wide }2jobs</source>
+  <translation>%1 个%select{大多为|}3%select{|长|短|宽}2作业%select{的作业|}3</translation></message>
 <message><source>%1 %select{workers|instances}2 in '%3'</source>
   <translation>“%3”中 %1 个%select{工作进程|实例}2</translation></message>
-<message><source>%1 %select{|long |short |wide }2jobs</source>
-  <translation>%1 个%select{|长|短|宽}2作业</translation></message>
 <message><source>%1 '%2' %plural{node|nodes}1</source>
   <translation>%1 个“%2”节点</translation></message>
 <message><source>%1 '%2' %plural{node|nodes}1%select{| (assumed to have the GPU type '%4')}3</source>
@@ -786,6 +790,8 @@
   <translation>%1 违反规则</translation></message>
 <message><source>%1 already has a meaning; choose another name</source>
   <translation>%1 已有含义；请换一个名称</translation></message>
+<message><source>%1 also %plural{votes|vote}2 for %3, but %plural{its reply does|their replies do}2 not arrive in time.</source>
+  <translation>%1 也投票给 %3，但回复未能及时到达。</translation></message>
 <message><source>%1 an hour</source>
   <translation>%1/小时</translation></message>
 <message><source>%1 and </source>
@@ -808,6 +814,8 @@
   <translation>%1 与之前的时间不统一：应全是日期，或全是从开始算起的秒数</translation></message>
 <message><source>%1 anonymises</source>
   <translation>%1 匿名化</translation></message>
+<message><source>%1 answers %2</source>
+  <translation>%1 回复的是 %2</translation></message>
 <message><source>%1 appears twice</source>
   <translation>%1 出现了两次</translation></message>
 <message><source>%1 are %2 on average where the log has %3</source>
@@ -850,6 +858,8 @@
   <translation>按程序的要求，作业 %other 结束后丢弃 %1 个缓存分区。</translation></message>
 <message><source>%1 cached partitions of %2 are lost on %node.</source>
   <translation>%node 上 %1 个缓存分区（%2）丢失。</translation></message>
+<message><source>%1 calls them in this order</source>
+  <translation>%1 按此顺序调用它们</translation></message>
 <message><source>%1 came from downtime or draining</source>
   <translation>%1 源于停机时间或排空</translation></message>
 <message><source>%1 came from full resources</source>
@@ -960,6 +970,8 @@
   <translation>%1（%2）：届时 %3 为 %4</translation></message>
 <message><source>%1 for the simulated period</source>
   <translation>%1（仿真时段内）</translation></message>
+<message><source>%1 from %2 to %3</source><comment>register</comment>
+  <translation>%1：从 %2 到 %3</translation></message>
 <message><source>%1 given up for the deadline</source>
   <translation>%1 个因截止时间而放弃</translation></message>
 <message><source>%1 gold items</source>
@@ -968,10 +980,14 @@
   <translation>%2 内正常事件占 %1，对应的错误预算为 %3 min</translation></message>
 <message><source>%1 has %2 labels for %3 classes, so %select{it is not used|they may be wrong}4.</source>
   <translation>%1 有 %2 个标签，而模型有 %3 个类别，因此%select{不使用它|标签可能有误}4。</translation></message>
+<message><source>%1 has %2 tasks of %3 instead of %4, including the new %5%select{|, and more tasks of %7 other %plural{step|steps}7}6.</source>
+  <translation>%1 中 %3 的任务从 %4 个增至 %2 个，包括新增的 %5%select{|；另有 %7 个步骤的任务也变多了}6。</translation></message>
 <message><source>%1 has a decimal comma; write %2 with a point</source>
   <translation>%1 用逗号作小数点；请写成 %2</translation></message>
 <message><source>%1 has a lower priority and is stopped for it.</source>
   <translation>%1 的优先级较低，被它抢占。</translation></message>
+<message><source>%1 has an entry of term %2, so a majority must have reached that term</source>
+  <translation>%1 有任期 %2 的条目，所以多数派必定已到达该任期</translation></message>
 <message><source>%1 has an error that a restart cannot fix</source>
   <translation>%1 出现了重启也无法消除的错误</translation></message>
 <message><source>%1 has at most %2 segments</source>
@@ -1008,6 +1024,8 @@
   <translation>%1 没有值</translation></message>
 <message><source>%1 has not reached the other workers for ten minutes</source>
   <translation>%1 已有十分钟联系不上其他工作进程</translation></message>
+<message><source>%1 has recorded its state already, and an exercise has one snapshot</source>
+  <translation>%1 已经记录了自己的状态，而一道练习只有一次快照</translation></message>
 <message><source>%1 has run 60,000 times, and does not finish</source>
   <translation>%1 已运行 60,000 次，仍无法完成</translation></message>
 <message><source>%1 has the new %plural{step|steps}3 %2.</source>
@@ -1038,6 +1056,10 @@
   <translation>%1，副本集</translation></message>
 <message><source>%1 in place of today's %2</source>
   <translation>%1，替换现有的 %2 个</translation></message>
+<message><source>%1 in the steady state</source>
+  <translation>稳态下的%1</translation></message>
+<message><source>%1 in the tasks</source>
+  <translation>任务之内 %1</translation></message>
 <message><source>%1 in transit</source>
   <translation>%1 在途</translation></message>
 <message><source>%1 instead of %2</source><comment>times</comment>
@@ -1216,6 +1238,8 @@
   <translation>%1 个键</translation></message>
 <message><source>%1 kinds</source>
   <translation>%1 个类别</translation></message>
+<message><source>%1 knows no leader that could take the command; an election begins when a server times out</source>
+  <translation>%1 不知道有哪个领导者可以接收该命令；某台服务器超时后才会开始选举</translation></message>
 <message><source>%1 layers, width %2, %3 heads, feed-forward %4</source>
   <translation>%1 层，宽度 %2，%3 个注意力头，前馈宽度 %4</translation></message>
 <message><source>%1 leads in %3: %4, against %5 under %2.</source>
@@ -1266,6 +1290,8 @@
   <translation>%1 必须是 %2 到 %3 之间的整数，写的是 '%4'</translation></message>
 <message><source>%1 must be the folder or the Hugging Face name of a checkpoint with %2 weights.</source>
   <translation>%1 必须是权重为 %2 的检查点所在的文件夹或其 Hugging Face 名称。</translation></message>
+<message><source>%1 must come before %2, because %3.</source>
+  <translation>%1 必须排在 %2 之前，因为%3。</translation></message>
 <message><source>%1 must stay in %2%select{| and needs an enclave}3 (privacy.rules[%4])</source>
   <translation>%1 必须留在 %2%select{|，并且需要飞地}3（privacy.rules[%4]）</translation></message>
 <message><source>%1 must stay in %2, but starts on node '%3'; add that node to 'regions'</source>
@@ -1352,6 +1378,8 @@
   <translation>%1 步，每步 %2 × %3 个词元，用时 %4</translation></message>
 <message><source>%1 of its %2 requests failed; the simulation answers them like the others</source>
   <translation>其 %2 个请求中有 %1 个失败；仿真会像对待其他请求一样应答它们</translation></message>
+<message><source>%1 of set-up</source>
+  <translation>准备时间 %1</translation></message>
 <message><source>%1 of the %2</source><comment>group of jobs</comment>
   <translation>%2 的 %1</translation></message>
 <message><source>%1 of the %2 like '%3'</source>
@@ -1512,6 +1540,8 @@
   <translation>平均有 %1 个并行实例运行，而不是 %2 个</translation></message>
 <message><source>%1 take %2 %plural{round|rounds}2 instead of %3</source>
   <translation>%1 用了 %2 轮而不是 %3 轮</translation></message>
+<message><source>%1 take %4 on %select{slower nodes|the slower node %3}5</source>
+  <translation>%1 在%select{较慢的节点|较慢的节点 %3 }5上用时 %4</translation></message>
 <message><source>%1 takes %2 %plural{argument|arguments}2 and ignores the rest%select{|; schedule.place_at(task, node, time) fixes a start}3</source>
   <translation>%1 只接受 %2 个参数，其余的被忽略%select{|；要指定开始时间，请用 schedule.place_at(task, node, time)}3</translation></message>
 <message><source>%1 takes %2%3%select{ numbers| number}4, found %5</source>
@@ -1634,8 +1664,12 @@
   <translation>%1 个工作线程共用 %2 个处理器核心，所以每个都比单独运行时慢。</translation></message>
 <message><source>%1 workloads share the nodes by priority, then %select{in their order|in equal shares}2</source>
   <translation>%1 个工作负载共用节点，先按优先级，再%select{按先后次序|按相等份额}2分配</translation></message>
+<message><source>%1 would be a second leader of term %2, of which %3 has an entry. A starting state has no votes, so let %1 start in term %2</source>
+  <translation>%3 已有任期 %2 的条目，%1 将成为该任期的第二个领导者。初始状态不含选票，所以请让 %1 从任期 %2 开始</translation></message>
 <message><source>%1 would not end within the 292 years that simulated time can count</source>
   <translation>%1 无法在仿真时间的上限 292 年内结束</translation></message>
+<message><source>%1 would otherwise overwrite the value before %2</source>
+  <translation>否则 %1 会在 %2 之前覆盖该值</translation></message>
 <message><source>%1 would wait for its retry beyond the 292 years that simulated time can count</source>
   <translation>%1 等待重试的时间将超出仿真时间所能表示的 292 年</translation></message>
 <message><source>%1 · %2</source>
@@ -1712,6 +1746,8 @@
   <translation>%1，并且%2</translation></message>
 <message><source>%1, and %2 arrive%select{| at the peak| on average}3</source>
   <translation>%1，而%select{|高峰时|平均}3每秒到达 %2 个</translation></message>
+<message><source>%1, and %select{are|is}3 not enough to %2 either</source>
+  <translation>%1，也不足以%2</translation></message>
 <message><source>%1, and also %2</source>
   <translation>%1，且属于 %2</translation></message>
 <message><source>%1, and the plan counts in %2</source>
@@ -1738,6 +1774,8 @@
   <translation>%1 个，%2 个任务记有所在节点</translation></message>
 <message><source>%1, the %2</source>
   <translation>%1、%2</translation></message>
+<message><source>%1, then %2</source>
+  <translation>%1，然后 %2</translation></message>
 <message><source>%1, was %2</source>
   <translation>%1，原为 %2</translation></message>
 <message><source>%1, which no node that it may run on has beside its object store</source>
@@ -2916,6 +2954,10 @@
   <translation>除非 ddp 或 parameter-server 设置了 buckets=layer，否则“layers”不起作用</translation></message>
 <message><source>'llm' or 'inference'</source>
   <translation>“llm”或“inference”</translation></message>
+<message><source>'loggedInstances' has no effect, because the log names its %1 %plural{instance|instances}1</source>
+  <translation>'loggedInstances' 不起作用，因为日志已指明它的 %1 个实例</translation></message>
+<message><source>'loggedWorkers' and 'loggedInstances' have no effect without a log</source>
+  <translation>没有日志时，'loggedWorkers' 和 'loggedInstances' 不起作用</translation></message>
 <message><source>'lose-racks' is %1, but there are only %2 racks</source>
   <translation>'lose-racks' 为 %1，但只有 %2 个机架</translation></message>
 <message><source>'not equal' is written ~=</source>
@@ -3068,8 +3110,8 @@
   <translation>，机架每 %1 损毁一次</translation></message>
 <message><source>, above all %1 of '%2' at %3</source>
   <translation>，主要是 '%2' 的 %1，带宽为 %3</translation></message>
-<message><source>, against %1 today</source>
-  <translation>，现在为 %1</translation></message>
+<message><source>, against %1 without a purchase</source>
+  <translation>，不采购则为 %1</translation></message>
 <message><source>, all shrunk to %1 % so that the run stays short.</source>
   <translation>，全部缩短到 %1%，以免运行太久。</translation></message>
 <message><source>, and no scheduler can be faster%select{| without preemption}1</source>
@@ -3144,6 +3186,8 @@
   <translation>--font：没有安装 '%1'；去掉这个选项即可使用默认字体</translation></message>
 <message><source>--font: expected FAMILY or FAMILY,SIZE with a size from 6 to 48</source>
   <translation>--font：应为 FAMILY 或 FAMILY,SIZE，字号在 6 到 48 之间</translation></message>
+<message><source>--growth names no period, so it is taken to be that of a year</source>
+  <translation>--growth 没有指明周期，因此按每年计</translation></message>
 <message><source>--lesson: %1</source>
   <translation>--lesson：%1</translation></message>
 <message><source>--platform %1</source>
@@ -3384,6 +3428,8 @@
   <translation>购买价格全额计入；使用年限在规划期内到期时再计一次。不计利息和残值。</translation></message>
 <message><source>A rank interval holds the places that the tests leave open. Two schedulers whose intervals overlap differ only if one is significantly ahead of the other.</source>
   <translation>名次区间是检验未能排除的名次。区间重叠的两个调度器，只有在一方显著领先于另一方时才算有差别。</translation></message>
+<message><source>A read returns 0, which nobody writes. If a register starts at 0, begin the history with a write of 0.</source>
+  <translation>有一次读取返回了 0，但没有人写入过 0。如果寄存器的初值为 0，请在历史的开头写入 0。</translation></message>
 <message><source>A real run on your own computer needs the program Clusterloom.</source><comment>player</comment>
   <translation>要在你自己的计算机上实际运行，需要 Clusterloom 程序。</translation></message>
 <message><source>A replica spans %1 servers. Join them in a Ray cluster, and run the command on one of them.</source>
@@ -3392,6 +3438,8 @@
   <translation>来自集群外部的请求不能丢弃。</translation></message>
 <message><source>A request takes %1 on average.</source>
   <translation>每个请求平均用时 %1。</translation></message>
+<message><source>A required topology spread counts all of today's zones. It also counts a lost node until that is deleted, unless its nodeTaintsPolicy is Honor.</source>
+  <translation>强制的拓扑分布约束会计入现有的所有可用区。除非其 nodeTaintsPolicy 为 Honor，失效的节点在被删除之前也会计入。</translation></message>
 <message><source>A second seed gives the same result, so no further seeds were tried.</source>
   <translation>第二个种子给出相同的结果，因此没有再尝试其他种子。</translation></message>
 <message><source>A speculative attempt of %task starts on %node: no regular task of its stage takes that slot, and it has not run there.</source>
@@ -3736,6 +3784,8 @@
   <translation>重新开始</translation></message>
 <message><source>Beside pooled and local training</source>
   <translation>与集中训练和单独训练对比</translation></message>
+<message><source>Besides its operations, this run has %1 %plural{probe|probes}1. Probes are requests that the clients send after the faults, to see whether the servers have recovered.</source>
+  <translation>除操作之外，这次运行还有 %1 个探测请求。探测请求由客户端在故障之后发送，用来查看服务器是否已恢复。</translation></message>
 <message><source>Between sites so far: %1</source>
   <translation>站点之间已传输：%1</translation></message>
 <message><source>Beyond %1, more hardly help while files stay whole: the best is %2, for %3%hint{; --assume 'split=*' spreads their tests}.</source>
@@ -3974,8 +4024,8 @@
   <translation>可拖动目标线，或点击一个规模试算。</translation></message>
 <message><source>Drag the goal.</source>
   <translation>可拖动目标线。</translation></message>
-<message><source>Draw the messages and the markers. Which balance does each process record?</source>
-  <translation>画出消息和标记。每个进程记录的余额是多少？</translation></message>
+<message><source>Draw the markers in the figure. Which balance does each process record?</source>
+  <translation>在图中画出标记。每个进程记录的余额是多少？</translation></message>
 <message><source>Draw the schedule. What is its makespan?</source>
   <translation>画出调度方案。完工时间是多少？</translation></message>
 <message><source>Draw the schedule. When does each job complete?</source>
@@ -4698,6 +4748,8 @@
   <translation>无论多少节点都无法运行该作业：有任务需要 %1 内存。</translation></message>
 <message><source>No operation has begun yet</source>
   <translation>还没有操作开始</translation></message>
+<message><source>No order can follow this cycle: %1.</source>
+  <translation>任何顺序都无法满足这个环：%1。</translation></message>
 <message><source>No order that keeps %select{the order within each process|real time}2 has a place for %1.</source>
   <translation>任何保持%select{各进程内先后|真实时间先后}2的顺序都容不下 %1。</translation></message>
 <message><source>No place was found for %1 %plural{pod|pods}1 (first: %2), because of their size, anti-affinity, topology spread or a tie to certain nodes.</source>
@@ -4714,6 +4766,8 @@
   <translation>无需采购即可达到目标。</translation></message>
 <message><source>No random failure of the scenario destroys a node's data.</source>
   <translation>场景中的随机故障都不会毁掉节点上的数据。</translation></message>
+<message><source>No replacement within the budget meets the goal. What today's cluster costs is not known.</source>
+  <translation>预算内没有能达到目标的替换方案。现有集群的费用未知。</translation></message>
 <message><source>No request was completed.</source>
   <translation>没有任何请求完成。</translation></message>
 <message><source>No retries</source>
@@ -4728,6 +4782,8 @@
   <translation>在这个平台上，任何调度器都不可能在 %1 之内完成这些任务；本次运行用了 %2。</translation></message>
 <message><source>No scheduler finished a run.</source>
   <translation>没有哪个调度器能跑完。</translation></message>
+<message><source>No seed changes the formulas' answer. Of %1 single %2 with fresh seeds, %3 met the goals.</source>
+  <translation>公式给出的答案与随机种子无关。在使用新种子的 %1 个 %2 中，有 %3 个达到目标。</translation></message>
 <message><source>No seed is complete yet.</source>
   <translation>还没有哪个种子全部跑完。</translation></message>
 <message><source>No server has started an election.</source>
@@ -4740,8 +4796,8 @@
   <translation>跟得上负载的规模都达不到这样的利用率。任务可能因等待其他任务或填不满节点而让核空闲。</translation></message>
 <message><source>No step got slower</source>
   <translation>没有步骤变慢</translation></message>
-<message><source>No step took notably longer.</source>
-  <translation>没有步骤的用时明显变长。</translation></message>
+<message><source>No step has notably more work.</source>
+  <translation>没有步骤的计算量明显增加。</translation></message>
 <message><source>No trial reached step %1 of the aims before the faults ended; `search.until` gives them more time.</source>
   <translation>在故障结束之前，没有一次试验到达定向故障的第 %1 步；`search.until` 可以给它们更多时间。</translation></message>
 <message><source>No value is chosen.</source>
@@ -4848,10 +4904,10 @@
   <translation>在 %1 上，运行需要 %2；瓶颈是调度，另一种调度只需 %3。</translation></message>
 <message><source>On %1, the run takes %2; the load limits it, %3.</source>
   <translation>在 %1 上，运行需要 %2；瓶颈是负载，其中%3。</translation></message>
-<message><source>On %1, the run takes %2; time outside the tasks limits it, and its work is %3.</source>
-  <translation>在 %1 上，运行需要 %2；瓶颈是任务之外的时间，计算中%3。</translation></message>
-<message><source>On %1, the run takes %2; waiting for data limits it, and its work is %3.</source>
-  <translation>在 %1 上，运行需要 %2；瓶颈是等待数据，计算中%3。</translation></message>
+<message><source>On %1, the run takes %2; time outside the tasks limits it, and the tasks on its critical path are %3.</source>
+  <translation>在 %1 上，运行需要 %2；瓶颈是任务之外的时间，关键路径上的任务%3。</translation></message>
+<message><source>On %1, the run takes %2; waiting for data limits it, and the tasks on its critical path are %3.</source>
+  <translation>在 %1 上，运行需要 %2；瓶颈是等待数据，关键路径上的任务%3。</translation></message>
 <message><source>On %1, the simulated mean wait is %2 and the p95 wait %3.</source>
   <translation>在 %1 上，仿真的平均等待为 %2，p95 等待为 %3。</translation></message>
 <message><source>On average, %1 requests are then in progress%hint{; --concurrency asks for the most users}.</source>
@@ -4880,6 +4936,8 @@
   <translation>只有 %1 使用场景中的参数。</translation></message>
 <message><source>Only %1 of today's nodes, and of any that are added, are taken to be usable.</source>
   <translation>假定现有节点和新增节点都只有 %1 可用。</translation></message>
+<message><source>Only the first %1 options were tested for how long they last.</source>
+  <translation>只检验了前 %1 个方案能维持多久。</translation></message>
 <message><source>Only the lost partitions (%3) go back from superstep %1 to the checkpoint of superstep %2; the others send them logged messages.</source>
   <translation>只有丢失的 %3 个分区从超步 %1 回到超步 %2 的检查点；其余分区向它们发送日志中的消息。</translation></message>
 <message><source>Only the lost partitions (%3) go back from superstep %1 to the input and superstep %2; the others send them logged messages.</source>
@@ -5144,8 +5202,8 @@
   <translation>请求 %other 太长，副本容纳不下，因此被拒绝。</translation></message>
 <message><source>Request %other joins the batch on %node, with %1 of its tokens found in the prefix cache.</source>
   <translation>请求 %other 加入 %node 上的批次，其中 %1 个词元命中前缀缓存。</translation></message>
-<message><source>Request only the cores and memory used, in %1 %plural{step|steps}1</source>
-  <translation>在 %1 个步骤中只申请实际使用的核心和内存</translation></message>
+<message><source>Request only the cores and memory used, in %1</source>
+  <translation>在 %1 中只申请实际使用的核心和内存</translation></message>
 <message><source>Requests</source>
   <translation>请求</translation></message>
 <message><source>Requests a second</source>
@@ -5662,6 +5720,8 @@
   <translation>关键路径上计算用时 %1，等待用时 %2。</translation></message>
 <message><source>The critical path: %1.</source>
   <translation>关键路径：%1。</translation></message>
+<message><source>The decision is close, and %1 takes tasks of equal priority in the order of the file; another order may change the answer.</source>
+  <translation>结果接近临界，而 %1 按文件中的顺序处理优先级相同的任务；换一种顺序可能改变答案。</translation></message>
 <message><source>The default requests of %1 %plural{LimitRange|LimitRanges}1 are not applied</source>
   <translation>未应用 %1 个 LimitRange 的默认资源请求</translation></message>
 <message><source>The devices use %1 per request.</source>
@@ -5686,6 +5746,10 @@
   <translation>%task 的拉取失败被忽略：它属于阶段的尝试 %1，而尝试 %2 已经提交。</translation></message>
 <message><source>The fetch of %node from %other has broken: it asks other holders, and this one again in %1.</source>
   <translation>%node 从 %other 的拉取中断：改问其他持有者，%1 后再问它。</translation></message>
+<message><source>The figures are long-run values of an M/M/c queue. Single %3 vary: on %5, %1 of %2 met the %plural{goal|goals}4.</source>
+  <translation>这些数值是 M/M/c 队列的长期值。单个 %3 会有波动：使用 %5 时，%2 个中有 %1 个达到目标。</translation></message>
+<message><source>The figures are the long-run values of an M/M/c queue; single runs vary.</source>
+  <translation>这些数值是 M/M/c 队列的长期值；单次运行会有波动。</translation></message>
 <message><source>The figures are those that %1 of %2 random runs reach%select{|, which are too few to prove that share}3%hint{; --runs makes more, and --check tests the answer}.</source>
   <translation>这些数字是 %2 次随机运行中 %1 能达到的%select{|，次数太少，不足以证实这个比例}3%hint{；--runs 可增加次数，--check 可检验答案}。</translation></message>
 <message><source>The file %1 has changed since it was measured.</source>
@@ -5834,10 +5898,12 @@
   <translation>瓶颈是一条链路：%1。</translation></message>
 <message><source>The limit is that tasks keep their submission times on any cluster, so the last cannot end before %1 from the start. If they waited for each other, state those dependencies instead.</source>
   <translation>瓶颈在于任务在任何集群上都保持原来的提交时间，因此最后一个任务最早在开始后 %1 结束。如果任务之间相互等待，请改为写明依赖关系。</translation></message>
-<message><source>The limit is the longest chain of tasks, %1 from the start, %2: only shorter tasks or faster cores help.</source>
-  <translation>瓶颈是最长的任务链，从开始算起需要 %1，其中%2：只有缩短任务或使用更快的核才有帮助。</translation></message>
+<message><source>The limit is the longest chain of tasks, %1 from the start, %2%select{|: only shorter tasks or faster cores help}3.</source>
+  <translation>瓶颈是最长的任务链，从开始算起需要 %1，其中%2%select{|：只有缩短任务或使用更快的核才有帮助}3。</translation></message>
 <message><source>The limit is the number of nodes: with %1%2</source>
   <translation>瓶颈是节点数：增加到 %1 个 %2</translation></message>
+<message><source>The limit is the time before the first task, which alone uses up the deadline: %1.</source>
+  <translation>瓶颈是第一个任务开始之前的时间，仅这段时间就已用完期限：%1。</translation></message>
 <message><source>The limit of %1 is that of the scenario's seed. Other seeds draw other tasks, and some end sooner.</source>
   <translation>%1 这一限制对应场景自身的种子。其他种子会抽到不同的任务，有些运行结束得更早。</translation></message>
 <message><source>The limit on the monthly cost is for all nodes, including today's.</source>
@@ -5878,6 +5944,8 @@
   <translation>日志记录的是 %1，而回放得到 %2，因此规划按记录修正每次仿真。</translation></message>
 <message><source>The log records %1.</source>
   <translation>日志记录的值为 %1。</translation></message>
+<message><source>The log records a %1 of %2; the figures here, also for today's nodes, are predictions for the stated %select{demand|speed-up}3.</source>
+  <translation>日志记录的 %1 为 %2；这里的数值（包括现有节点的）都是按指定的%select{需求|加速比}3作出的预测。</translation></message>
 <message><source>The log records a mean wait of %1 and a p95 wait of %2%select{| on its own %5 nodes}4. %3</source>
   <translation>日志记录的平均等待为 %1，p95 等待为 %2%select{|（在其自身的 %5 个节点上）}4。%3</translation></message>
 <message><source>The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.</source>
@@ -5938,6 +6006,8 @@
   <translation>在线的节点不够它用（需要 %1 个核心）。</translation></message>
 <message><source>The number of workers is assumed%hint{; set it with --workers}.</source>
   <translation>工作节点数是假设的%hint{；可用 --workers 设置}。</translation></message>
+<message><source>The offer '%1' is left out, because its price is '%2'.</source>
+  <translation>报价“%1”的价格是“%2”，因此未纳入比较。</translation></message>
 <message><source>The order is for %1 now (%2)%select{|, and then %4 a month}3.</source>
   <translation>现在需支付 %1（%2）%select{|，此后每月 %4}3。</translation></message>
 <message><source>The order is reversed with %1: there %2 %select{is %3 behind|takes %3 longer than}5 %4.</source>
@@ -6152,6 +6222,8 @@
   <translation>场景中保存的是：%1</translation></message>
 <message><source>The scenario's 'failures' are not counted.</source>
   <translation>未计入场景中的“failures”。</translation></message>
+<message><source>The scenario's cluster of %1 is the default, so it does not count as today's%hint{; --today keep adds to it}.</source>
+  <translation>场景中 %1 的集群是默认值，因此不算作现有集群%hint{；--today keep 则在其上追加}。</translation></message>
 <message><source>The scheduler '%1' may leave a core idle while a task is ready.</source>
   <translation>有任务就绪时，调度器 '%1' 仍可能让核心空闲。</translation></message>
 <message><source>The scheduler decided at %1; %3 had the order at %2.</source>
@@ -6262,6 +6334,8 @@
   <translation>所有测试合计用时超过了 %1。</translation></message>
 <message><source>The threads T0, T1 and T2 run a parallel loop of OpenMP. Under static, each gets one block of equal size, in this order. Under guided, a chunk has a third of the iterations that are left, rounded up. Of several idle threads the lowest takes the next chunk, which costs no time.</source>
   <translation>线程 T0、T1、T2 运行一个 OpenMP 并行循环。在 static 下，它们依次各得到大小相同的一块。在 guided 下，每块包含剩余迭代的三分之一，向上取整。有多个线程空闲时，编号最小的取走下一块，取块不花时间。</translation></message>
+<message><source>The time before the first task counts, too: %1.</source>
+  <translation>第一个任务开始之前的时间也计算在内：%1。</translation></message>
 <message><source>The time is %1 × (%2 + (1 − %2) / %3) = %4 s, the speed-up %1 / %4 = %5, and the efficiency %5 / %3 = %6.</source>
   <translation>时间为 %1 × (%2 + (1 − %2) / %3) = %4 s，加速比为 %1 / %4 = %5，效率为 %5 / %3 = %6。</translation></message>
 <message><source>The time to repair has no effect, because no node fails at random.</source>
@@ -6286,8 +6360,8 @@
   <translation>连续超时的检查点超过了容许的数量，整个作业重启。</translation></message>
 <message><source>The work begins %1, %2 before the deadline.</source>
   <translation>工作从%1 开始，距截止 %2。</translation></message>
-<message><source>The work of %1 grew most, from %2 to %3.</source>
-  <translation>%1 的计算量增加最多，从 %2 增至 %3。</translation></message>
+<message><source>The work of %1 grew most, from %2 to %3%select{ of core time|}4.</source>
+  <translation>%1 的计算量增加最多，从 %2 增至 %3%select{（核心时间）|}4。</translation></message>
 <message><source>The worker is a rank of </source>
   <translation>工作进程是 MPI 进程，所用的库为 </translation></message>
 <message><source>The workload names no items, so every task classifies one image.</source>
@@ -6680,6 +6754,8 @@
   <translation>考虑到仿真误差，需要 %1 到 %2 个副本。</translation></message>
 <message><source>With today's %1 %2; with %3 more %4.</source>
   <translation>现有 %1：%2；再加 %3 个：%4。</translation></message>
+<message><source>Within the jobs, the step '%1' of %2 slowed most, from %3 to %4.</source>
+  <translation>在各作业内部，%2 的步骤“%1”变慢最多，从 %3 增至 %4。</translation></message>
 <message><source>Without it the history is linearizable. A right answer may also name another operation that it contradicts.</source>
   <translation>去掉它，这段历史就满足线性一致性。答案也可以指出与它矛盾的另一个操作。</translation></message>
 <message><source>Without prices, all nodes cost the same and traffic is free; try the prices example:multi-cloud.</source>
@@ -6760,6 +6836,8 @@
   <translation>你的运行</translation></message>
 <message><source>Your schedule lacks %1 %plural{task, which is|tasks, which are}1 placed last.</source>
   <translation>你的调度方案缺少 %1 个任务，它们最后才被安排。</translation></message>
+<message><source>Your schedule, which was made for other tasks, %select{gains nothing|gains %2|costs %2}1</source>
+  <translation>你的调度是为另一组任务制定的，现在%select{没有带来改善|改善了 %2|多用了 %2}1</translation></message>
 <message><source>ZeRO stage</source>
   <translation>ZeRO 阶段</translation></message>
 <message><source>ZeRO stage</source><comment>megatron</comment>
@@ -7104,6 +7182,8 @@
   <translation>这是下界，未计传输、溢写和故障</translation></message>
 <message><source>a lower bound: what it leaves out can only add to it</source>
   <translation>这是下界：略去的部分只会使时间更长</translation></message>
+<message><source>a majority accepts %1 with ballot %2, so ballot %3 cannot have the value %4</source>
+  <translation>多数派以编号 %2 接受了 %1，所以编号 %3 的值不可能是 %4</translation></message>
 <message><source>a majority was connected from %1 to %2, but none of its %3 operations from '%4' on succeeded in that time</source>
   <translation>从 %1 到 %2 多数派保持连通，但它自“%4”起的 %3 个操作在此期间无一成功</translation></message>
 <message><source>a matrix of run times needs a heading such as 'task,P1,P2', or 'task/node,fast,slow', and no other columns</source>
@@ -7352,8 +7432,8 @@
   <translation>有一条结果缺少“unique_id”；0.19 版之前的 dbt 会写出这样的文件</translation></message>
 <message><source>a result is 0, so the percentages are of results that are raised by a hundredth of their range</source>
   <translation>有结果为 0，因此百分比按加上极差百分之一后的结果计算</translation></message>
-<message><source>a result that misses the deadline or the budget ranks behind all that keep them</source>
-  <translation>超出截止时间或预算的结果排在所有满足它们的结果之后</translation></message>
+<message><source>a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'</source>
+  <translation>超出截止时间或预算的结果排在所有满足它们的结果之后，在与最优的比较中也不算改善</translation></message>
 <message><source>a rising rate can be read only from a result that has 'start_times'</source>
   <translation>只有带“start_times”的结果才能读出逐渐上升的请求速率</translation></message>
 <message><source>a root task goes to the same worker as its neighbour</source>
@@ -7874,6 +7954,8 @@
   <translation>允许的节点</translation></message>
 <message><source>along the stages: max(waves x mean task, longest task) + input + shuffle + output</source>
   <translation>沿各阶段累加：max(波数 × 任务平均用时, 最长任务) + 输入 + 混洗 + 输出</translation></message>
+<message><source>among the pasted rows, %1 (they can depend only on each other; draw the other dependencies afterwards)</source>
+  <translation>在粘贴的行中，%1（它们只能相互依赖；其他依赖请在粘贴后画出）</translation></message>
 <message><source>an EDGE has a parent and a child</source>
   <translation>EDGE 要有一个前驱和一个后继</translation></message>
 <message><source>an HDF5 file</source>
@@ -9408,8 +9490,8 @@
   <translation>应为不小于 1 的任期，而不是“%1”</translation></message>
 <message><source>expected a time or work, such as '10 ms' or '2 Gflop', found %1</source>
   <translation>应为时间或计算量（如 '10 ms' 或 '2 Gflop'），实际为 %1</translation></message>
-<message><source>expected a value of 0 or more</source>
-  <translation>应为不小于 0 的值</translation></message>
+<message><source>expected a value of 0 or more, found '%1'</source>
+  <translation>应为不小于 0 的值，实际为“%1”</translation></message>
 <message><source>expected a vertex from 1 to %1, found %2</source>
   <translation>应为 1 到 %1 之间的顶点编号，实际为 %2</translation></message>
 <message><source>expected a whole number from 0 on or text such as "x=7", got %1</source>
@@ -10302,6 +10384,8 @@
   <translation>它没有运行到结束</translation></message>
 <message><source>it ends before it begins</source>
   <translation>结束时间早于开始时间</translation></message>
+<message><source>it ends before the other begins</source>
+  <translation>前者在后者开始之前已结束</translation></message>
 <message><source>it has a character that is not ASCII outside of quotes</source>
   <translation>它在引号之外含有非 ASCII 字符</translation></message>
 <message><source>it has another number of tasks</source>
@@ -10654,6 +10738,8 @@
   <translation>第 %1 行按合计行处理，不算任务</translation></message>
 <message><source>line %1%2: %3</source>
   <translation>第 %1 行%2：%3</translation></message>
+<message><source>line %1, above the heading, is not used</source>
+  <translation>未使用表头上方的第 %1 行</translation></message>
 <message><source>line %1: </source>
   <translation>第 %1 行：</translation></message>
 <message><source>link %1</source>
@@ -10698,8 +10784,8 @@
   <translation>日志</translation></message>
 <message><source>log3 n + ln ln n + 1</source>
   <translation>log3 n + ln ln n + 1</translation></message>
-<message><source>logged times include queueing, so the work is taken from the quietest period, with %1 requests of %2 on average%select{|; state 'workers' to take the waits off instead|; state 'workers' and 'instances' to take the waits off instead}3</source>
-  <translation>日志中的时间包含排队，因此处理时间取自最空闲的时段，其中有 %1 个请求，平均 %2%select{|；给出 'workers' 即可改为扣除等待时间|；给出 'workers' 和 'instances' 即可改为扣除等待时间}3</translation></message>
+<message><source>logged times include queueing, so the work is taken from the quietest period, with %1 requests of %2 on average%select{|; state '%4' to take the waits off instead|; state '%4' and '%5' to take the waits off instead}3</source>
+  <translation>日志中的时间包含排队，因此处理时间取自最空闲的时段，其中有 %1 个请求，平均 %2%select{|；给出 '%4' 即可改为扣除等待时间|；给出 '%4' 和 '%5' 即可改为扣除等待时间}3</translation></message>
 <message><source>long window</source>
   <translation>长窗口</translation></message>
 <message><source>longest</source>
@@ -12182,14 +12268,12 @@
   <translation>对 %1</translation></message>
 <message><source>on %1 tokens</source><comment>training</comment>
   <translation>词元数 %1</translation></message>
-<message><source>on %select{slower nodes|the slower %3}5, %1 take %4</source>
-  <translation>%1 在%select{较慢的节点|较慢的节点 %3 }5上共用时 %4</translation></message>
 <message><source>on node '%1', '%2' has no effect without '%3'</source>
   <translation>在节点“%1”上，没有“%3”时“%2”不起作用</translation></message>
 <message><source>on the Pareto front</source>
   <translation>在帕累托前沿上</translation></message>
-<message><source>on the critical path</source>
-  <translation>关键路径上</translation></message>
+<message><source>on the critical chain</source>
+  <translation>在关键链上</translation></message>
 <message><source>on the critical path, %1</source>
   <translation>在关键路径上，%1</translation></message>
 <message><source>on the device</source>
@@ -12286,8 +12370,8 @@
   <translation>只能读取版本 1</translation></message>
 <message><source>open</source>
   <translation>未结束</translation></message>
-<message><source>open clients do not wait for replies, so they have no 'concurrency'</source>
-  <translation>开环客户端不等待回复，因此没有“concurrency”</translation></message>
+<message><source>open clients do not wait for replies, so they have no '%1'</source>
+  <translation>开环客户端不等待回复，因此没有“%1”</translation></message>
 <message><source>opening</source><comment>protocol</comment>
   <translation>初始余额</translation></message>
 <message><source>openings of the circuit breaker</source>
@@ -12640,6 +12724,8 @@
   <translation>矩阵乘法的精度</translation></message>
 <message><source>precision=8: the %1 has no 8-bit floating point</source>
   <translation>precision=8：%1 不支持 8 位浮点数</translation></message>
+<message><source>predicted %1</source>
+  <translation>预测的 %1</translation></message>
 <message><source>predicted for %1</source>
   <translation>%1 时的预测值</translation></message>
 <message><source>preemptions</source>
@@ -14682,6 +14768,8 @@
   <translation>同一节点上各 GPU 的空闲份额合并计算，因此任务可能比逐个 GPU 分配时更早开始</translation></message>
 <message><source>the function takes one name in quotes, as in %1</source>
   <translation>这个函数接受一个带引号的名称，如 %1</translation></message>
+<message><source>the further task %1 takes %2</source>
+  <translation>多出的任务 %1 用时 %2</translation></message>
 <message><source>the generated workload %1</source>
   <translation>生成的工作负载 %1</translation></message>
 <message><source>the goals of training are 'end within 60 d' and 'cost &lt;= 15M USD'</source>
@@ -14904,6 +14992,8 @@
   <translation>日志中没有记录；请先编译</translation></message>
 <message><source>the log is of several builds, so it has no recorded time; the last time of each command counts</source>
   <translation>日志包含多次编译，因此没有记录的总时间；每条命令以最后一次的耗时为准</translation></message>
+<message><source>the log is read as recorded on %1 %plural{instance|instances}1 of %2 %plural{worker|workers}2; 'loggedInstances' and 'loggedWorkers' state that apart from what is simulated</source>
+  <translation>日志按记录于 %1 个实例、每个实例 %2 个工作进程来读取；'loggedInstances' 和 'loggedWorkers' 可单独给出这些值，与模拟的配置无关</translation></message>
 <message><source>the log is taken to have run on the cluster as --set changes it; --vary asks about another one</source>
   <translation>日志被视为是在经 --set 修改后的集群上运行的；要询问另一个集群的情况，请用 --vary</translation></message>
 <message><source>the log lacks $request_time; add it to the log_format, or state a time, as in service[requests=FILE,time=200ms]</source>
@@ -15292,6 +15382,10 @@
   <translation>据该 raylet 所知，没有节点有空位：在得分最低处等待</translation></message>
 <message><source>the raylet where the task waited forwards it to a node with enough free resources</source>
   <translation>由其等待处的 raylet 转给有空位的节点</translation></message>
+<message><source>the read returns the initial 0</source>
+  <translation>该读操作返回了初始值 0</translation></message>
+<message><source>the read returns the value of this write</source>
+  <translation>该读操作返回了这次写入的值</translation></message>
 <message><source>the ready task and node with the earliest finish time (EFT) are paired</source>
   <translation>EFT 最小的就绪任务与节点</translation></message>
 <message><source>the ready task and node with the earliest start are paired, ignoring speed; static level breaks ties</source>
@@ -16084,8 +16178,8 @@
   <translation>这条连线是单条链路，因此只有一个带宽</translation></message>
 <message><source>this clause appears twice</source>
   <translation>这个子句出现了两次</translation></message>
-<message><source>this contradicts another line: a promise is at least the accepted ballot, and a ballot has one value</source>
-  <translation>这与另一行矛盾：承诺的编号不小于已接受的编号，且一个编号只有一个值</translation></message>
+<message><source>this contradicts another line: a promise is at least the accepted ballot</source>
+  <translation>这与另一行矛盾：承诺的编号不能小于已接受的编号</translation></message>
 <message><source>this formula is written %1</source>
   <translation>这个公式写作 %1</translation></message>
 <message><source>this is a deployment (it starts actors), not a platform: it has no zone</source>
@@ -19302,6 +19396,8 @@
   <translation>输入和输出共用一个嵌入矩阵</translation></message>
 <message><source>input bytes of a map</source>
   <translation>每个 map 任务读入的字节数</translation></message>
+<message><source>inputs wait</source><comment>parameter</comment>
+  <translation>输入等待回复</translation></message>
 <message><source>insertion</source><comment>parameter</comment>
   <translation>插入空闲时段</translation></message>
 <message><source>inside</source><comment>parameter</comment>
@@ -19310,6 +19406,8 @@
   <translation>服务器内延迟</translation></message>
 <message><source>instances</source><comment>parameter</comment>
   <translation>实例数</translation></message>
+<message><source>instances when the log was recorded; 0 = unknown; empty = instances as first stated</source>
+  <translation>记录日志时的实例数；0 = 未知；留空 = 最初给出的 instances</translation></message>
 <message><source>intensity</source><comment>parameter</comment>
   <translation>计算强度</translation></message>
 <message><source>interruptions</source><comment>parameter</comment>
@@ -19588,6 +19686,10 @@
   <translation>本地性等待时间</translation></message>
 <message><source>log order</source>
   <translation>日志顺序</translation></message>
+<message><source>logged instances</source><comment>parameter</comment>
+  <translation>日志中的实例数</translation></message>
+<message><source>logged workers</source><comment>parameter</comment>
+  <translation>日志中的工作进程数</translation></message>
 <message><source>longer run times and estimates are cut to this, s</source>
   <translation>更长的运行时间和申请时长截断为此值，s</translation></message>
 <message><source>longest</source><comment>parameter</comment>
@@ -22448,6 +22550,8 @@
   <translation>修复后的节点是否还保有其数据块</translation></message>
 <message><source>whether flows share the backbone</source>
   <translation>流是否共享主干</translation></message>
+<message><source>whether listed operations wait for replies as random ones do, which implies Maelstrom's style</source>
+  <translation>列出的操作是否像随机操作一样等待回复；这意味着采用 Maelstrom 的风格</translation></message>
 <message><source>whether the history is checked</source>
   <translation>是否检查操作历史</translation></message>
 <message><source>which item a person gets next: fifo, uncertain, skill, or a Lua file</source>
@@ -22574,6 +22678,8 @@
   <translation>worker-ttl：工作进程停顿这么久后被移除</translation></message>
 <message><source>workers</source><comment>parameter</comment>
   <translation>工作进程数</translation></message>
+<message><source>workers of an instance when the log was recorded; 0 = unknown; empty = workers as first stated</source>
+  <translation>记录日志时每个实例的工作进程数；0 = 未知；留空 = 最初给出的 workers</translation></message>
 <message><source>working time between checkpoints</source>
   <translation>两个检查点之间的计算时间</translation></message>
 <message><source>workload</source><comment>parameter</comment>

@@ -17,6 +17,12 @@ GRAPHS = ["cholesky[tiles=4]", "montage[images=6]", "layered[tasks=30,width=6]"]
 RENTED = {"clusterloom": 1, "workload": {"tasks": [{"id": "a", "work": 3600e9}]},
           "platform": {"nodes": [{"id": "slow"}, {"id": "fast", "speed": 2e9}], "links": {"star": {"bandwidth": 1e9}}},
           "prices": {"currency": "EUR", "rented": True, "nodes": [{"on": "slow", "perHour": 1}, {"on": "fast", "perHour": 10}]}}
+PICKY = """scheduler{rejects = true}
+function react(ready)
+  for _, job in ipairs(ready) do
+    if job == 1 then tasks.reject(job) else for node in nodes.fitting(job) do place(job, node) break end end
+  end
+end"""
 
 
 class InFolder(unittest.TestCase):
@@ -175,16 +181,23 @@ class Papers(InFolder):
         self.assertAlmostEqual(high, (a * b) ** 0.5 * factor, 3)
 
     def test_table_and_figure_tell_of_rejected_jobs(self):
-        self.write("picky.lua", """scheduler{rejects = true}
-        function react(ready)
-            for _, job in ipairs(ready) do
-                if job == 1 then tasks.reject(job) else for node in nodes.fitting(job) do place(job, node) break end end
-            end
-        end""")
+        self.write("picky.lua", PICKY)
         self.answer("compare", "jobs[tasks=20]", "--schedulers", "fcfs,picky.lua", "--labels", "FCFS,Ours",
                     "--latex", "t.tex", "--figure", "f.svg")
         self.assertIn("number 1 under Ours, and 0 under FCFS", (self.folder / "t.tex").read_text())
         self.assertIn("do not complete the same tasks", (self.folder / "f.svg").read_text())
+
+    def test_the_speedup_after_a_rejection_is_that_of_the_admitted_jobs(self):
+        self.write("picky.lua", PICKY)
+        jobs = [{"id": name, "work": 100e9, "cores": cores, "release": 1} for name, cores in (("wide", 4), ("a", 1), ("b", 1))]
+        self.write("s.json", {"clusterloom": 1, "platform": "star[nodes=1,cores=4]", "workload": {"tasks": jobs}})
+        words = ("run", "s.json", "--scheduler", "picky.lua")
+        self.assertAlmostEqual(self.data(*words)["metrics"]["speedup"], 200 / 101)
+        self.assertNotIn("lower bound)", self.answer(*words, "--verbose"))
+
+    def test_a_queue_keeps_the_deadline_of_its_scenario(self):
+        words = ("compare", "jobs[tasks=20]", "--schedulers", "fcfs,sjf")
+        self.assertIn("none is best", self.answer(*words, "--set", "plan.deadline=1 s"))
 
     def test_the_printed_command_repeats_a_tournament_of_python(self):
         printed = self.answer("tournament", GRAPHS[0], "--schedulers", f"heft,{LOCALITY}", "--repeat", 1, "--out", "t.json")

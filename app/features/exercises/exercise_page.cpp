@@ -3,6 +3,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QFileDialog>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
 #include <QPainter>
@@ -176,6 +177,20 @@ ExercisePage::ExercisePage(Studio* studio)
 bool ExercisePage::idle() const { return !draft_.busy(); }
 
 void ExercisePage::finishRendering() { draft_.wait(); }
+
+void ExercisePage::showEvent(QShowEvent* event) {
+    Page::showEvent(event);
+    window()->installEventFilter(this);
+}
+
+bool ExercisePage::eventFilter(QObject* watched, QEvent* event) {
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || !isVisible() || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Save))
+        return Page::eventFilter(watched, event);
+    event->accept();
+    if (event->type() == QEvent::KeyPress) save(false);
+    return true;
+}
 
 void ExercisePage::showSolution() {
     const picture::SolutionPtr& solution = draft_.solution();

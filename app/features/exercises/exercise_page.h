@@ -23,6 +23,11 @@ public:
     [[nodiscard]] bool idle() const override;
     void finishRendering() override;
 
+protected:
+    void showEvent(QShowEvent* event) override;
+    // Takes Ctrl+S from the window while the page is visible, wherever the focus is.
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
 private:
     void showSolution();
     // A text without a file of its own needs a name in any case.

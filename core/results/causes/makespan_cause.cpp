@@ -265,7 +265,7 @@ private:
         const bool isElsewhere = isOtherNode && worse_.graph.work(worst) == better_.graph.work(worse_.counterpart(worst));
         return {isElsewhere ? Kind::slowNode : Kind::longerTasks,
                 Message(isElsewhere && tasks.size() == 1 ? Text("%1 runs on the slower node %3, taking %4")
-                        : isElsewhere                    ? Text("on %select{slower nodes|the slower %3}5, %1 take %4")
+                        : isElsewhere                    ? Text("%1 take %4 on %select{slower nodes|the slower node %3}5")
                                                          : Text("%1%select{| on %3}5 %plural{takes|take}2 %4"),
                         {worse_.tasksPhrase(worst, tasks.size()), tasks.size(), nameOf(own.node),
                          insteadOf(seconds, seconds - excess), isOneNode}),

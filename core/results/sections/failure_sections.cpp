@@ -111,7 +111,7 @@ ReportSection recoverySection(const RunSectionInput& input) {
 ReportSection timeSplitSection(const RunSectionInput& input) {
     ReportSection section(Text("Where the time went"));
     const Metrics& metrics = input.measures.metrics();
-    ReportTable path({{"", Text("on the critical path")}, {"", Text("time"), seconds}, {"", Text("share"), percentOf}});
+    ReportTable path({{"", Text("on the critical chain")}, {"", Text("time"), seconds}, {"", Text("share"), percentOf}});
     for (const PathPart part : kPathParts) {
         const double time = input.measures.pathSplit()[part].seconds();
         path.add({Message("%select{computing|moving|waiting|recovering|wasted}1", {static_cast<int>(part)}), time,

@@ -94,6 +94,7 @@ void addBoundMetrics(MetricTable& table, const RunSectionInput& input) {
                                                          : Text("speed-up over the tasks one by one"),
                     m.speedup);
     table.addDetail(Text("efficiency"), m.efficiency);
+    if (input.run().complete() && m.committed < m.tasks) return;  // the bounds count the dropped tasks too
     table.addDetail(Text("critical path (lower bound)"), seconds(m.criticalPathSeconds));
     table.addDetail(Text("area bound (lower bound)"), seconds(m.areaBound));
     table.addDetail(Text("schedule length ratio"), m.slr);

@@ -9,6 +9,7 @@
 #include "core/base/ranges.h"
 #include "core/model/record/record_scan.h"
 #include "core/results/trace/metrics/abandoned_cores.h"
+#include "core/results/trace/metrics/bounds.h"
 #include "core/results/trace/record_fits.h"
 #include "core/results/trace/wrong_results.h"
 #include "core/scenario/failures/attempts_file.h"
@@ -186,14 +187,10 @@ Message fatesSentence(const TaskFates& fates) {
 double shareNotDropped(const Run& run) {
     if (!limitsAttempts(run.scenario->file) && rejectedJobs(run) == 0) return 1;
     const TaskGraph& graph = *run.scenario->graph;
-    double all = 0, work = 0, tasks = 0;
-    for (std::size_t t = 0; t < graph.taskCount(); ++t) all += graph.work(TaskId(t)) * graph.cores(TaskId(t));
-    for (const Record& record : RecordScan(*run.trace, {RecordKind::taskDropped})) {
-        if (record.subject >= graph.taskCount()) continue;
-        work += graph.work(record.task()) * graph.cores(record.task());
-        ++tasks;
-    }
-    return std::max(0.0, 1 - (all > 0 ? work / all : tasks / static_cast<double>(graph.taskCount())));
+    std::vector<TaskId> dropped;
+    for (const Record& record : RecordScan(*run.trace, {RecordKind::taskDropped}))
+        if (record.subject < graph.taskCount()) dropped.push_back(record.task());
+    return dropped.size() == graph.taskCount() ? 0 : std::max(0.0, 1 - serialShareOf(graph, *run.scenario->platform, dropped));
 }
 
 }  // namespace loom

@@ -55,6 +55,11 @@ private slots:
         QTest::keyClick(edit, Qt::Key_S, Qt::ControlModifier);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), "Paxos with A, B, C");
+        file.close();
+        QTest::keyClicks(edit, ", D");
+        QTest::keyClick(window.findChild<QWidget*>("exerciseFigure"), Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QCOMPARE(file.readAll(), "Paxos with A, B, C, D");
     }
 
     void variantsAreWrittenForAClassAndOverwriteNothing() {

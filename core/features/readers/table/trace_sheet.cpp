@@ -70,7 +70,8 @@ Result<std::map<double, double>> readTraceRows(const SheetRows& first, const std
         const Result<double> time = clock.date(startOfInterval(rows.cell(timeColumn)));
         if (!time) return wrong(rows, time.error().cause);
         const Result<double> value = numbers.read(rows.cell(*column), "", Dimension::number);
-        if (!value || *value < 0) return wrong(rows, Message("expected a value of 0 or more"));
+        if (!value || *value < 0)
+            return wrong(rows, Message("expected a value of 0 or more, found '%1'", {rows.cell(*column).substr(0, 40)}));
         if (!values.emplace(*time, *value * *factor).second) return wrong(rows, Message("this time is given twice"));
     } while (rows.next());
     return values;

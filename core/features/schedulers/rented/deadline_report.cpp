@@ -27,9 +27,14 @@ std::optional<double> deadlineOfQuestion(const ScenarioFile& file) {
 }
 
 std::optional<double> budgetOfQuestion(const Scenario& scenario) {
+    for (const char* key : {"horizon", "growth", "today"})
+        if (scenario.file.plan.contains(key)) return std::nullopt;  // the budget is that of a purchase
     const Result<MoneyAmount> money = parseMoneySum(scenario.file.plan.contains("budget") ? scenario.file.plan.at("budget") : "");
     return money && !currencyOf(scenario).empty() ? std::optional(money->amount) : std::nullopt;
 }
+
+// The deadlines of a queue's jobs are no constraint, as its metric is how many of them are missed.
+bool hasBindingTasks(const Scenario& scenario) { return !scenario.work.isQueue() && scenario.graph->hasDeadlines(); }
 
 bool plansForDeadline(const Spec& scheduler) {
     const auto entry = ranges::find(schedulerRegistry(), scheduler.name, &RegistryEntry::name);
@@ -65,8 +70,8 @@ std::optional<double> schedulerDeadline(const Scenario& scenario, const Spec& sc
 }
 
 bool hasConstraints(const Scenario& scenario) {
-    if (scenario.system != nullptr || scenario.work.isQueue() || scenario.graph->taskCount() == 0) return false;
-    return plansForDeadline(scenario.file.scheduler) || scenario.graph->hasDeadlines() || deadlineOfQuestion(scenario.file) ||
+    if (scenario.system != nullptr || scenario.graph->taskCount() == 0) return false;
+    return plansForDeadline(scenario.file.scheduler) || hasBindingTasks(scenario) || deadlineOfQuestion(scenario.file) ||
            budgetOfQuestion(scenario);
 }
 
@@ -79,12 +84,12 @@ bool breaksConstraints(const RunMeasures& measures) {
     };
     return !measures.run().complete() || exceeds("makespan", schedulerDeadline(scenario, scenario.file.scheduler)) ||
            exceeds("makespan", deadlineOfQuestion(scenario.file)) || exceeds("cost", budgetOfQuestion(scenario)) ||
-           (scenario.graph->hasDeadlines() && exceeds("missedDeadlines", 0));
+           (hasBindingTasks(scenario) && exceeds("missedDeadlines", 0));
 }
 
 void addDeadlineMetric(Listing<MeasureDef>& metrics) {
     const auto detail = [](const Scenario& scenario) {
-        return std::min(scenario.graph->hasDeadlines() ? RecordDetail::tasks : RecordDetail::none,
+        return std::min(hasBindingTasks(scenario) ? RecordDetail::tasks : RecordDetail::none,
                         budgetOfQuestion(scenario) ? detailToMeasure(scenario, "cost") : RecordDetail::none);
     };
     metrics.add("missedDeadlines",

@@ -13,7 +13,7 @@ std::optional<double> schedulerDeadline(const Scenario& scenario, const Spec& sc
 
 inline constexpr const char* kConstraintsMetric = "constraintsMet";
 // The constraints are the scheduler's deadline, the deadlines of a workflow's tasks, and the deadline and the budget of the key
-// "plan". A queue of jobs has none, as its metric is how many of them are late.
+// "plan".
 bool hasConstraints(const Scenario& scenario);
 bool breaksConstraints(const RunMeasures& measures);
 

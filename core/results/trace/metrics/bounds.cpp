@@ -259,12 +259,13 @@ double criticalPathBound(const TaskGraph& graph, const Platform& platform) {
 
 double areaBound(const TaskGraph& graph, const Platform& platform) { return secondsOf(areaTime(graph, platform)); }
 
-double serialSeconds(const TaskGraph& graph, const Platform& platform) {
+// The node on which all tasks take least one after another, and that time. The node is none() if none can run them all.
+static std::pair<NodeId, double> bestSingleNode(const TaskGraph& graph, const Platform& platform) {
     const FastestNode nodes(graph, platform, Pace::nominal);
     const bool bySpeed = fasterIsBetter(graph);
     const bool firstWins = bySpeed && graph.distinctTerms().empty();
     const bool apart = tellsNodesApart(graph);
-    double best = secondsOf(Time::never());
+    std::pair best(NodeId::none(), secondsOf(Time::never()));
     const NodeInfo* tried = nullptr;
     std::uint32_t widest = 0;  // of the faster nodes that can run all: a slower one needs more cores to be better
     for (NodeId node : nodes.byFallingSpeed()) {
@@ -273,10 +274,20 @@ double serialSeconds(const TaskGraph& graph, const Platform& platform) {
         tried = &platform.node(node);
         const double alone = serialOn(graph, platform, node);
         if (std::isfinite(alone)) widest = platform.node(node).cores;
-        best = std::min(best, alone);
-        if (firstWins && std::isfinite(best)) break;
+        if (alone < best.second) best = {node, alone};
+        if (firstWins && best.first.valid()) break;
     }
     return best;
+}
+
+double serialSeconds(const TaskGraph& graph, const Platform& platform) { return bestSingleNode(graph, platform).second; }
+
+double serialShareOf(const TaskGraph& graph, const Platform& platform, const std::vector<TaskId>& tasks) {
+    const auto [node, all] = bestSingleNode(graph, platform);
+    if (!node.valid() || !(all > 0)) return static_cast<double>(tasks.size()) / static_cast<double>(graph.taskCount());
+    double seconds = 0;
+    for (const TaskId task : tasks) seconds += trueComputeTime(graph, platform, task, node).seconds() * turnsOn(graph, platform, task, node);
+    return seconds / all;
 }
 
 }  // namespace loom

@@ -30,5 +30,7 @@ Time criticalPathTime(const TaskGraph& graph, const Platform& platform);
 Time areaTimeAtTopSpeed(const TaskGraph& graph, const Platform& platform);
 // The same, but at least all work over the sum of the cores' speeds.
 Time areaTime(const TaskGraph& graph, const Platform& platform);
+// The share of serialSeconds() that these tasks take; of the number of tasks, where that time is 0 or infinite.
+double serialShareOf(const TaskGraph& graph, const Platform& platform, const std::vector<TaskId>& tasks);
 
 }  // namespace loom

@@ -311,7 +311,9 @@ std::vector<double> rankedValues(const SweepPlan& plan, const SweepRow& row) {
 
 std::vector<double> constraintsMetBySeed(const SweepRow& row) {
     const auto found = ranges::find(row.measures, kConstraintsMetric, &SweptMeasure::name);
-    return found == row.measures.end() ? std::vector<double>() : found->values;
+    return found == row.measures.end() || ranges::all_of(found->values, [](double each) { return std::isnan(each); })
+               ? std::vector<double>()
+               : found->values;
 }
 
 Result<SweepResult> sweep(const SweepPlan& plan, unsigned threads, Progress& progress) {

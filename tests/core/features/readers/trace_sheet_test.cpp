@@ -25,7 +25,7 @@ TEST(TraceSheet, ReadsIntervalsWithDecimalCommasAndPricesForAMegawattHour) {
 TEST(TraceSheet, NamesTheLineOfWhatIsWrong) {
     const auto errorOf = [](const char* text) { return traceOfSheet(text, "", false).error().text(); };
     EXPECT_EQ(errorOf("time,g\n2026-03-02 00:00,1\n2026-03-02 00:00,2\n"), "line 3: this time is given twice");
-    EXPECT_EQ(errorOf("time,g\n2026-03-02 00:00,1\n2026-03-02 01:00,\n"), "line 3: expected a value of 0 or more");
+    EXPECT_EQ(errorOf("time,g\n2026-03-02 00:00,1\n2026-03-02 01:00,\n"), "line 3: expected a value of 0 or more, found ''");
     EXPECT_EQ(errorOf("time,g\n2026-03-02 00:00,\n2026-03-02 01:00,2\n"), "line 2: the first row of the trace has no number");
     EXPECT_TRUE(errorOf("time,a,b\n2026-03-02 00:00,1,2\n").contains("'a', 'b'"));
     EXPECT_TRUE(errorOf("time,t/MWh\n2026-03-02 00:00,1\n").contains("unit"));
