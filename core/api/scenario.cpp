@@ -199,7 +199,7 @@ Scenario& Scenario::addScheduler(std::string_view name, SchedulerMaker make) {
     return *this;
 }
 
-Scenario& Scenario::addMetric(std::string_view name, std::function<double(const Run&)> measure) {
+Scenario& Scenario::addMetric(std::string_view name, MetricOfRun measure) {
     state_->isCurrent = false;
     loom::OwnSchedulers own = state_->file.ownSchedulers ? *state_->file.ownSchedulers : loom::OwnSchedulers{};
     own.metrics[std::string(loom::kOwnSchedulerPrefix).append(name)] =

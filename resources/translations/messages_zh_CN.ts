@@ -5,7 +5,7 @@
 <message><source>  only when the node was back</source>
   <translation>其中节点恢复后才发现的</translation></message>
 <message><source> %1 That is for %2 and the first seed.</source>
-  <translation>%1这是 %2 在第一个种子下的情况。</translation></message>
+  <translation>%1 这是 %2 在第一个种子下的情况。</translation></message>
 <message><source> %1 other %plural{file is|files are}1 left out, such as %2.</source>
   <translation>另有 %1 个文件未使用，例如 %2。</translation></message>
 <message><source> (%1)</source>
@@ -31,7 +31,7 @@
 <message><source> By Condorcet's formula it takes %1 independent answers to each item.</source>
   <translation>按孔多塞公式，每道题需要 %1 份独立的回答。</translation></message>
 <message><source> Each seed draws %1 %plural{week|weeks}1 of the log.</source>
-  <translation>每个种子从日志中抽取 %1 周。</translation></message>
+  <translation>每个种子从日志中随机选取 %1 周。</translation></message>
 <message><source> In parentheses are the runs that met the deadline and the budget; only a scheduler that met them most often can be best.</source>
   <translation>括号中是满足截止时间和预算的运行数；只有满足次数最多的调度器才能是最优的。</translation></message>
 <message><source> So few runs do not prove the %1 that were asked for.</source>
@@ -1540,7 +1540,7 @@
   <translation>平均有 %1 个并行实例运行，而不是 %2 个</translation></message>
 <message><source>%1 take %2 %plural{round|rounds}2 instead of %3</source>
   <translation>%1 用了 %2 轮而不是 %3 轮</translation></message>
-<message><source>%1 take %4 on %select{slower nodes|the slower node %3}5</source>
+<message><source>%1 take %4 on %select{slower nodes|the slower %3}5</source>
   <translation>%1 在%select{较慢的节点|较慢的节点 %3 }5上用时 %4</translation></message>
 <message><source>%1 takes %2 %plural{argument|arguments}2 and ignores the rest%select{|; schedule.place_at(task, node, time) fixes a start}3</source>
   <translation>%1 只接受 %2 个参数，其余的被忽略%select{|；要指定开始时间，请用 schedule.place_at(task, node, time)}3</translation></message>
@@ -6199,7 +6199,7 @@
 <message><source>The run misses the deadline of %1 by %2.</source>
   <translation>截止时间为 %1，这次运行晚了 %2。</translation></message>
 <message><source>The run of %1 is simulated as %2, although its tasks take as long: it had another order or other limits. Times near its size may be too long.</source>
-  <translation>耗时 %1 的那次运行被模拟为 %2，尽管任务时间相同：它的顺序或限制不同。该规模附近的时间可能偏长。</translation></message>
+  <translation>耗时 %1 的那次运行被仿真为 %2，尽管任务时间相同：它的顺序或限制不同。该规模附近的时间可能偏长。</translation></message>
 <message><source>The run stops at %1, unfinished.</source><comment>player</comment>
   <translation>运行在 %1 停止，未能完成。</translation></message>
 <message><source>The run was stopped at %1: %2.</source>
@@ -7477,7 +7477,7 @@
 <message><source>a scheduler cannot name the nodes of a task's parts where inputs are fetched ahead</source>
   <translation>提前获取输入时，调度器不能指定任务各份所在的节点</translation></message>
 <message><source>a scheduler in Python takes part only in whole simulations; write it in Lua for this</source>
-  <translation>Python 调度器只能用于完整的模拟；此处请改用 Lua 编写</translation></message>
+  <translation>Python 调度器只能用于完整的仿真；此处请改用 Lua 编写</translation></message>
 <message><source>a scheduler object serves one workload; give the others a "scheduler"</source>
   <translation>一个调度器对象只服务于一个工作负载；请给其余工作负载指定 "scheduler"</translation></message>
 <message><source>a scheduler on a node or with delays</source>
@@ -14993,7 +14993,7 @@
 <message><source>the log is of several builds, so it has no recorded time; the last time of each command counts</source>
   <translation>日志包含多次编译，因此没有记录的总时间；每条命令以最后一次的耗时为准</translation></message>
 <message><source>the log is read as recorded on %1 %plural{instance|instances}1 of %2 %plural{worker|workers}2; 'loggedInstances' and 'loggedWorkers' state that apart from what is simulated</source>
-  <translation>日志按记录于 %1 个实例、每个实例 %2 个工作进程来读取；'loggedInstances' 和 'loggedWorkers' 可单独给出这些值，与模拟的配置无关</translation></message>
+  <translation>日志按记录于 %1 个实例、每个实例 %2 个工作进程来读取；'loggedInstances' 和 'loggedWorkers' 可单独给出这些值，与仿真的配置无关</translation></message>
 <message><source>the log is taken to have run on the cluster as --set changes it; --vary asks about another one</source>
   <translation>日志被视为是在经 --set 修改后的集群上运行的；要询问另一个集群的情况，请用 --vary</translation></message>
 <message><source>the log lacks $request_time; add it to the log_format, or state a time, as in service[requests=FILE,time=200ms]</source>

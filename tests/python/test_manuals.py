@@ -34,7 +34,7 @@ class Manuals(unittest.TestCase):
     @unittest.skipUnless(HAS_ALL, "needs pandas and the desktop program")
     def test_ten_minutes(self) -> None:
         names = self.execute_page("use-python.md")
-        self.assertEqual(sorted(os.listdir()), ["ranks.json", "run.loom", "split.json", "timeline.pdf"])
+        self.assertEqual(sorted(os.listdir()), ["bars.svg", "ranks.json", "run.loom", "split.json", "timeline.pdf"])
         self.assertIn("own:ByRank", names["comparison"]["scheduler"])
 
     def test_protocol(self) -> None:

@@ -175,7 +175,7 @@ const std::vector<Ban>& generalBans() {
          {"core/io/text/due_time", "core/base/unit_words", "core/features/pregel/model/edge_list", "core/import/",
           "core/features/jobs/", "core/features/readers/", "core/features/sentences/", "core/features/serving/workload/request_heading", "core/scenario/failures/",
           "core/features/crowd/workload/",
-          "sim/features/planning/question/money_amount", "app/features/lessons/course/format/lesson_units", "app/features/lessons/course/pages/", "app/features/lessons/session/prepared_stop", "app/text/language", "resources/", "tests/"}},
+          "core/scenario/operations/money_amount", "app/features/lessons/course/format/lesson_units", "app/features/lessons/course/pages/", "app/features/lessons/session/prepared_stop", "app/text/language", "resources/", "tests/"}},
     };
     return bans;
 }

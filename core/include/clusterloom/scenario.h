@@ -19,6 +19,7 @@
 namespace clusterloom {
 
 class Run;
+using MetricOfRun = std::function<double(const Run&)>;
 
 // A task with checkpoints goes on from its last one after a failure.
 struct SavePoints {
@@ -155,7 +156,7 @@ public:
     Scenario& addScheduler(std::string_view name, SchedulerMaker make);
     // From now on `own:NAME` names your metric in a study; `own:NAME[better=more]` also says which way it ranks. `measure` is
     // called for each finished run, on any thread.
-    Scenario& addMetric(std::string_view name, std::function<double(const Run&)> measure);
+    Scenario& addMetric(std::string_view name, MetricOfRun measure);
     // Gives the code to those of the scenario's "programs" that run `own:NAME`. Their "source" may hold a program{} declaration.
     Scenario& addProgram(std::string_view name, const ProgramMaker& make);
     // In place of a scheduler: `spark`, `crowd[answers=5]`. `clusterloom systems` lists them.

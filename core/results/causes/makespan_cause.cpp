@@ -265,7 +265,7 @@ private:
         const bool isElsewhere = isOtherNode && worse_.graph.work(worst) == better_.graph.work(worse_.counterpart(worst));
         return {isElsewhere ? Kind::slowNode : Kind::longerTasks,
                 Message(isElsewhere && tasks.size() == 1 ? Text("%1 runs on the slower node %3, taking %4")
-                        : isElsewhere                    ? Text("%1 take %4 on %select{slower nodes|the slower node %3}5")
+                        : isElsewhere                    ? Text("%1 take %4 on %select{slower nodes|the slower %3}5")
                                                          : Text("%1%select{| on %3}5 %plural{takes|take}2 %4"),
                         {worse_.tasksPhrase(worst, tasks.size()), tasks.size(), nameOf(own.node),
                          insteadOf(seconds, seconds - excess), isOneNode}),
@@ -298,10 +298,12 @@ private:
         const double excess = (worse_.split[PathPart::moving] - better_.split[PathPart::moving]).seconds();
         if (!(excess > 0)) return {};
         const Platform& platform = worse_.platform;
-        // A wait that the task has in the better run too is no difference.
+        // A wait that also delays the end of the better run is no difference.
+        std::map<TaskId, Time> shared;
+        for (const ChainStep& step : better_.chain) shared[step.task] += step.moving;
         const auto longerBy = [&](const ChainStep& step) {
-            const ScheduledTask* other = otherRunOf(step.task);
-            return other != nullptr ? step.moving - std::min(step.moving, other->fetchEnd - other->fetchBegin) : step.moving;
+            const auto other = shared.find(worse_.counterpart(step.task));
+            return other != shared.end() ? step.moving - std::min(step.moving, other->second) : step.moving;
         };
         const ChainStep& longest = *std::ranges::max_element(worse_.chain, {}, longerBy);
         const LinkId link = bottleneckOf(longest);
