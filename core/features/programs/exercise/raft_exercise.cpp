@@ -65,8 +65,8 @@ Message electionSentence(const Exercise& exercise, const OrderedRun& run, std::s
     Messages counted, missed;
     for (const ProcessId each : voters)
         (heard.contains(each) ? counted : missed).push_back(Message::verbatim(processNameIn(exercise, each)));
-    const Message outcome("%1 %select{does not become|becomes}2 the leader of term %3; it has the %plural{vote|votes}5 of %4.",
-                          {own, wins, term, joinAsList(counted), counted.size()});
+    Message outcome("%1 %select{does not become|becomes}2 the leader of term %3; it has the %plural{vote|votes}5 of %4.",
+                    {own, wins, term, joinAsList(counted), counted.size()});
     if (missed.empty()) return outcome;
     return joinSentences(
         {outcome,

@@ -189,7 +189,7 @@ Result<std::string> ScriptReader::bodyOf(const Said& said) {
 Result<std::string> ScriptReader::startingStateOf(const Said& said) {
     if (now_ > Time::zero()) return failure("the starting state must stand before the first step");
     const std::string own = slotText(said.slots, "at");
-    const Error repeated = failure("an earlier line already gives %1 this part of its starting state", {own});
+    Error repeated = failure("an earlier line already gives %1 this part of its starting state", {own});
     if (!useOnce(said.sentence->pattern, own)) return repeated;
     Result<std::string> word = bodyOf(said);
     const auto earlier = ranges::find(program().inputs, processIn(said.slots, "at"), &ProgramInput::to);

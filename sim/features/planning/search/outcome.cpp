@@ -41,6 +41,24 @@ ObservedOutcome observedIn(std::vector<double> values, double share) {
             nearestRankQuantile(values, share)};
 }
 
+// Sets isSteadyState and metAsSimulated of an outcome that has its goals.
+void findSteadyState(PlanOutcome& outcome, const PointRuns& pointRuns, const PlanQuestion& question, const RunCache& cache) {
+    bool isConstant = question.countsMonths() && !outcome.fixed, isCorrected = false;
+    for (std::size_t run = outcome.firstRun; run < outcome.firstRun + outcome.runs; ++run) {
+        bool met = true;
+        for (std::size_t i = 0; i < question.goals.size(); ++i) {
+            const PlanGoal& goal = question.goals[i];
+            const double own = cache.simulatedValue(pointRuns.at(run), goal.measure, question),
+                         value = cache.value(pointRuns.at(run), goal.measure, question);
+            met = met && goal.isMetBy(own);
+            isConstant = isConstant && std::abs(value - outcome.goals[i].median()) <= 1e-9 * value;
+            isCorrected = isCorrected || value != own;
+        }
+        outcome.metAsSimulated += met ? 1 : 0;
+    }
+    outcome.isSteadyState = isConstant && isCorrected && outcome.runs > 1 && isErlangQueue(*question.subject->scenario);
+}
+
 }  // namespace
 
 std::size_t PlanOutcome::weakestGoal() const {
@@ -127,20 +145,7 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
                      outcome.goals[i].ofUsualRun) > 1e-6 * outcome.goals[i].ofUsualRun;
         outcome.goals[i].ofWorstRun = cache_->simulatedValue(pointRuns.at(outcome.worstRun), question.goals[i].measure, question);
     }
-    bool isConstant = question.countsMonths() && !outcome.fixed, isCorrected = false;
-    for (std::size_t run = outcome.firstRun; run < outcome.firstRun + outcome.runs; ++run) {
-        bool met = true;
-        for (std::size_t i = 0; i < question.goals.size(); ++i) {
-            const PlanGoal& goal = question.goals[i];
-            const double own = cache_->simulatedValue(pointRuns.at(run), goal.measure, question),
-                         value = cache_->value(pointRuns.at(run), goal.measure, question);
-            met = met && goal.isMetBy(own);
-            isConstant = isConstant && std::abs(value - outcome.goals[i].median()) <= 1e-9 * value;
-            isCorrected = isCorrected || value != own;
-        }
-        outcome.metAsSimulated += met ? 1 : 0;
-    }
-    outcome.isSteadyState = isConstant && isCorrected && outcome.runs > 1 && isErlangQueue(*question.subject->scenario);
+    findSteadyState(outcome, pointRuns, question, *cache_);
     outcome.isOverloaded =
         !reachesShare(static_cast<std::size_t>(ranges::count(overloaded, false)), outcome.runs, question.share);
     const auto firstOverloaded = static_cast<std::size_t>(ranges::find(overloaded, true) - overloaded.begin());

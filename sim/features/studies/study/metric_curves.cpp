@@ -155,6 +155,7 @@ Message methodOfTests(const SweepPlan& plan, const MetricCurves& curves) {
 // Tells which schedulers do different work at a point, unless an earlier point has.
 void noteUnequalWork(MetricCurves& curves, const SweepPlan& plan, std::span<const SweepRow> rows, const std::string& point) {
     std::vector<RankedEntrant> unfinished;
+    unfinished.reserve(curves.labels.size());
     for (const std::string& label : curves.labels) unfinished.push_back({label});
     for (std::size_t r = 0; r < rows.size(); ++r)
         unfinished[r / std::max<std::size_t>(plan.networks.size(), 1) % unfinished.size()].value += unfinishedTasksOf(rows[r]);
