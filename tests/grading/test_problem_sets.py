@@ -122,6 +122,7 @@ class ProblemSets(Course):
                 else:
                     self.assertFalse(has_order(made, lambda a, b: (a, b) in known | {(second, first)}), why)
             if demands:
+                self.assertGreater(len({made[place][0] for each in demands for place in each[:2]}), 1)
                 self.assertFalse(has_order(made, lambda a, b: (a, b) in {each[:2] for each in demands}))
         self.assertEqual(len(verdicts), 3)
 

@@ -118,7 +118,7 @@ public:
             }
     }
 
-    // False if these rules find no cycle.
+    // False if these rules find no cycle, or one within a single process, which would make the problem trivial.
     bool write(ReportSection& section) {
         Steps cycle;
         do {
@@ -126,7 +126,12 @@ public:
                 if (const Steps path = pathOf(each, each); !path.empty() && (cycle.empty() || path.size() < cycle.size()))
                     cycle = path;
         } while (cycle.empty() && derive());
-        if (cycle.empty()) return false;
+        const auto isOfOneProcess = [&](const Step& step) { return all_[step.first].process == all_[step.second].process; };
+        const auto opposesOwnOrder = [&](const auto& each) {
+            return each.first.first > each.first.second && isOfOneProcess(each.first) &&
+                   ranges::all_of(each.second.premises, isOfOneProcess);
+        };
+        if (cycle.empty() || ranges::any_of(demands_, opposesOwnOrder)) return false;
         Messages lines, names{figure_.operationWords(cycle.front().first)};
         explain(cycle, lines);
         for (const Step& step : cycle) names.push_back(figure_.operationWords(step.second));
