@@ -6,7 +6,8 @@ Of a command that needs mpirun or a file of the user's, named in capitals, only 
 
 A block fenced as `output` is an excerpt of what the command before it prints, in which a line "…" stands for lines left out.
 Each other line must be in what was printed, apart from its spacing. To add an excerpt, copy some lines that hold no wall time
-and no path of your computer.
+and no path of your computer. A block fenced as `printed` shows what a page's Python code prints, and
+tests/python/test_manuals.py checks it.
 
 A PAGE is a file's name without ".md", and the default is all pages. Each runs in FOLDER/PAGE, where its nth `clusterloom run`
 is saved as n.loom, so that pictures.sh draws the very runs that the page describes.

@@ -43,6 +43,7 @@ for language in zh en; do
   suffix=${suffix%.en}
   still overview $recognition --at 4.1
   [ $language = zh ] || still election examples/13-raft-partition/scenario.json --at 0.85
+  [ $language = zh ] || still build examples/01-canonical-graph/scenario.json --view workflow
   still night-crash crash.loom --at 9h
   still night-plan plan.json --view plan
   still service-spike examples/56-web-service/scenario.json --at 25

@@ -7,6 +7,7 @@ import os
 import re
 import unittest
 import warnings
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -17,19 +18,23 @@ HAS_ALL = importlib.util.find_spec("pandas") is not None and bool(os.environ.get
 
 
 class Manuals(unittest.TestCase):
-    def execute(self, blocks: list[str], folder: Path) -> dict[str, Any]:
+    def execute(self, blocks: list[str], folder: Path, shown: Sequence[str] = ()) -> dict[str, Any]:
+        """Runs the blocks in the folder, and checks that they print each of the shown texts."""
         self.addCleanup(os.chdir, os.getcwd())
         os.chdir(folder)
         names: dict[str, Any] = {}
-        with contextlib.redirect_stdout(io.StringIO()), warnings.catch_warnings():
+        with contextlib.redirect_stdout(io.StringIO()) as printed, warnings.catch_warnings():
             warnings.simplefilter("error", clusterloom.ResultWarning)
             for block in blocks:
                 exec(block, names)
+        for text in shown:
+            self.assertIn(text, printed.getvalue(), "the page shows stale output")
         return names
 
     def execute_page(self, name: str) -> dict[str, Any]:
         page = (ROOT / "resources/manual/how-to" / name).read_text()
-        return self.execute(re.findall(r"^```python\n(.*?)^```", page, re.S | re.M), scratch(self))
+        code, shown = (re.findall(rf"^```{fence}\n(.*?)^```", page, re.S | re.M) for fence in ("python", "printed"))
+        return self.execute(code, scratch(self), shown)
 
     @unittest.skipUnless(HAS_ALL, "needs pandas and the desktop program")
     def test_ten_minutes(self) -> None:
