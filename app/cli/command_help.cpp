@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "app/cli/commands.h"
 #include "app/cli/scenario_options.h"
 
 namespace loom::cli {
@@ -28,6 +29,10 @@ std::set<std::string> scenarioOptionDescriptions() {
     std::set<std::string> descriptions;
     for (const CLI::Option* option : command.get_options()) descriptions.insert(option->get_description());
     return descriptions;
+}
+
+bool isListingCommand(const CLI::App* command) {
+    return command->get_group() == kReferenceGroup && command->get_description().starts_with("List ");
 }
 
 }  // namespace
@@ -69,6 +74,19 @@ std::string CommandHelp::make_help(const CLI::App* command, std::string name, CL
     return command->get_description() + "\n" + CLI::detail::trim_copy(make_usage(command, std::move(name))) +
            "\nExample: " + firstExample + "\n" + make_positionals(command) + optionSections(*command) +
            make_subcommands(command, mode) + "\n" + command->get_footer() + "\n";
+}
+
+std::string ProgramHelp::make_subcommand(const CLI::App* command) const {
+    if (!isListingCommand(command)) return Formatter::make_subcommand(command);
+    const std::vector<const CLI::App*> listings = command->get_parent()->get_subcommands(isListingCommand);
+    if (command != listings.front()) return {};
+    std::string names;
+    for (const CLI::App* listing : listings) names += (names.empty() ? "  " : " | ") + listing->get_name();
+    return names + "\n" + std::string(get_column_width(), ' ') + "List what is built in, or describe the entry that you name\n";
+}
+
+void groupOptions(CLI::App& command, const std::string& heading, std::initializer_list<const char*> names) {
+    for (const char* name : names) command.get_option(name)->group(heading);
 }
 
 }  // namespace loom::cli

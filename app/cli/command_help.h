@@ -1,6 +1,7 @@
-// The layout of a command's --help.
+// The layout of --help, for the program and for each command.
 #pragma once
 
+#include <initializer_list>
 #include <string>
 #include <string_view>
 
@@ -22,5 +23,14 @@ private:
 
     std::string_view examples_;
 };
+
+// Lists the commands. Those that only list what is built in, such as `schedulers`, share one line.
+class ProgramHelp : public CLI::Formatter {
+public:
+    std::string make_subcommand(const CLI::App* command) const override;
+};
+
+// Gives these options, which the command must already have, a heading of their own in its help.
+void groupOptions(CLI::App& command, const std::string& heading, std::initializer_list<const char*> names);
 
 }  // namespace loom::cli

@@ -114,6 +114,7 @@ const CommandRow* findCommand(std::string_view name) {
 }
 
 void addCommands(CLI::App& program, std::string_view firstWord, int& status) {
+    program.formatter(std::make_shared<ProgramHelp>());
     const bool declaresAll = !needsNoOtherCommand(firstWord);
     for (const CommandRow& row : allCommands()) {
         assert(!row.group.empty() && "CLI11 hides a command without a group");

@@ -131,7 +131,8 @@ def help_of(*words: str) -> str:
 
 
 def commands_below(*words: str) -> list[tuple[str, ...]]:
-    return [(*words, name) for name in re.findall(r"^  ([a-z]+)(?:, [a-z]+)?  ", help_of(*words), re.M)]
+    lines = re.findall(r"^  ([a-z]+(?: \| [a-z]+)*)(?:, [a-z]+)?(?:  |$)", help_of(*words), re.M)
+    return [(*words, name) for line in lines for name in line.split(" | ")]
 
 
 def failing_examples(command: tuple[str, ...]) -> list[str]:
@@ -167,6 +168,17 @@ class Help(unittest.TestCase):
         for title, option in [("Usual options", "--fail"), ("Further options", "--save"), ("Changes to the scenario", "--seed")]:
             self.assertEqual([each for each in sections if option in sections[each]], [title])
         self.assertNotIn("Usual options", help_of("validate"))
+
+    def test_the_listing_commands_share_a_line(self) -> None:
+        line, = re.findall(r"^  (schedulers .*)", help_of(), re.M)
+        self.assertLessEqual({"systems", "workloads", "platforms", "networks", "compute", "protocols", "stores", "kernels",
+                              "autoscalers"}, set(line.split(" | ")))
+        self.assertEqual(commands_below().count(("stores",)), 1)
+
+    def test_no_heading_has_more_than_twenty_options(self) -> None:
+        crowded = [(command, block.partition(":")[0]) for command in commands_below() for block in help_of(*command).split("\n\n")
+                   if len(re.findall(r"^  -", block, re.M)) > 20]
+        self.assertEqual(crowded, [])
 
     def test_every_command_ends_with_examples_that_work(self) -> None:
         commands = commands_below() + commands_below("lesson")

@@ -69,7 +69,9 @@ def registry(command: str, level: str) -> str:
 def commands(words: list[str], first_entry: dict[Row, str]) -> str:
     """The sections of the subcommands of `words`, from their help without its examples."""
     text = ""
-    for name in dict.fromkeys(re.findall(r"^  ([a-z]+)(?:, [a-z]+)?  ", output(*words, "--help"), re.M)):
+    # A line has one command with its alias, or several commands with " | " between them.
+    lines = re.findall(r"^  ([a-z]+(?: \| [a-z]+)*)(?:, [a-z]+)?(?:  |$)", output(*words, "--help"), re.M)
+    for name in dict.fromkeys(name for line in lines for name in line.split(" | ")):
         title = " ".join([*words, name])
         head, *blocks = output(*words, name, "--help").partition("\nExamples:")[0].strip().split("\n\n")
         summary, usage = head.partition("\nExample: ")[0].split("\nUsage: ")

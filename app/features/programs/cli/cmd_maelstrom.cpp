@@ -2,6 +2,7 @@
 // cli.clj.
 #include <cmath>
 
+#include "app/cli/command_help.h"
 #include "app/cli/common/output.h"
 #include "app/cli/scenario_options.h"
 #include "app/features/programs/cli/commands.h"
@@ -178,6 +179,10 @@ CommandAction declareMaelstromTest(CLI::App& command) {
     addKeptFiles(command, options.real.kept);
     addJson(command, options.real.json);
     command.get_option("--test-count")->excludes("--json");
+    groupOptions(command, "Clients and checks", {"--concurrency", "--rate"});
+    for (const MaelstromClientOption& option : kMaelstromClientOptions)
+        groupOptions(command, "Clients and checks", {option.name});
+    groupOptions(command, "The network", {"--latency", "--latency-dist", "--nemesis-interval"});
     for (const auto& [names, advice] : kRefusedMaelstromOptions)
         for (const std::string& name : CLI::detail::split(names, ' ')) command.add_flag(name)->group("");
     command.footer("The options are those of 'maelstrom test'. The exit status is 1 unless the check passes.");
