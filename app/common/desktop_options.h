@@ -37,7 +37,7 @@ inline constexpr auto kDesktopOptions = std::to_array<DesktopOption>({
     {"font", "FAMILY", "font of the figure; FAMILY,SIZE also sets the window's font size", nullptr},
     {"caption", "TEXT", "text under the figure; empty for none (the page's headline)", nullptr},
     {"show-command", nullptr, "print the command under the figure; its metadata always holds it", nullptr},
-    {"range", "T..T", "time range of the figure (the whole run)", nullptr},
+    {"range", "T..T", "time range of --frames, or of a figure with a time axis (the whole run)", nullptr},
     {"frames", "N", "write N numbered files that follow the playback over the range, for an animation", nullptr},
     {"color-by", "WHAT", "what the colours of the figure's tasks mean", "state kind node workload user queue wait"},
     {"baseline", "FILE", "saved run drawn thin above the figure's run, or none (the run without its crashes)", nullptr},

@@ -148,7 +148,14 @@ void PictureView::paintCanvas(QPainter& painter) {
 }
 
 void PictureView::paintVector(QPainter& painter, const QRect& target) {
+    // A figure follows the time range, which its command states as --range. On screen, the picture chooses its own span.
+    const bool isZoomed = subject() != nullptr && !state()->isFitted();
+    if (isZoomed) subject()->zoom(state()->rangeBegin(), state()->rangeEnd());
     paintDrawing(painter, target, draw(target, kPictureTextSize, false));
+    if (isZoomed) {
+        table_.reset();  // its rows are read from the subject
+        subject_.reset();
+    }
     drawing_.reset();  // the painter's font is now that of the figure
 }
 

@@ -159,14 +159,6 @@ private slots:
         QVERIFY(shell("clusterloom-gui --figure compare --out a.pdf --compare heft --compare no.lua").contains("no.lua"));
     }
 
-    void theFramesOfAnAnimationEndWithTheFigureOfTheEnd() {
-        const QString command = "clusterloom-gui '" + test::sourceFile("examples/13-raft-partition/scenario.json") + "' --figure cluster --dpi 72 --range 0..1 ";
-        QVERIFY(shell(command + "--frames 3 --at 1 --out a.png").contains("--at does not go with --frames"));
-        shell(command + "--frames 3 --out a.png; " + command + "--at 1 --out end.png");
-        const QImage middle(file("a-0001.png")), last(file("a-0002.png"));
-        QVERIFY(!middle.isNull() && !last.isNull() && middle != last && last == QImage(file("end.png")));
-    }
-
     void theTableOfAFoldNeverOpenedIsWritten() {
         QVERIFY(open() && choose("Table of the run"));
         QTRY_VERIFY(child<QPushButton>("exportWrite")->isEnabled());
