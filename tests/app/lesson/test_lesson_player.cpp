@@ -259,7 +259,14 @@ private slots:
         const Model own = document().model();
         QVERIFY(beginShop());
         answer("9");
-        press("PgDown 1 F3 Space Space");
+        press("PgDown");  // to the second question
+        QVERIFY(stop().ask);
+        press("1");      // the first choice
+        press("F3");     // how sure the student is
+        press("Space");  // shows the answer
+        QVERIFY(stop().reveal);
+        press("Space");  // to the puzzle
+        QVERIFY(stop().request);
         QVERIFY(stop().request && !words().contains("The moral") && inSight("lessonShowMe") == nullptr);
         setControl({"platform.nodes", "1"});
         press("PgUp PgDown");
@@ -329,9 +336,11 @@ private slots:
         Theme::instance().setReducedMotion(false);
         Studio& own = player().stage().studio();
         connect(&own.playback(), &Playback::playingChanged, window_.get(), [&own] { own.playback().setPlaying(false); });
-        press("F4 9 PgDown");
+        press("F4 9 PgDown");  // counts one hand for 9 s, and shows the answer
         QVERIFY(stop().reveal && own.view().cursor() == Time::fromSeconds(8) && words().contains("The class guessed: 9 s"));
-        press("End PgDown 1 PgDown End PgDown");
+        press("End PgDown");  // ends the playback, and goes to the second question
+        press("1 PgDown");    // takes the first choice, and shows the answer
+        press("End PgDown");  // ends the playback, and goes to the puzzle
         QVERIFY(stop().request && own.view().cursor() == Time::fromSeconds(7));
     }
 

@@ -118,6 +118,32 @@ RunPtr randomRayRun(std::uint64_t seed) {
     return run;
 }
 
+// The sentence of a rule has every amount, and calls the record's task and nodes by their names.
+void expectCompleteRaySentence(const loom::Run& run, std::size_t index, Language language) {
+    const SystemPlan& plan = *run.scenario->system;
+    const Record record = (*run.trace)[index];
+    const RuleText& rule = plan.system->words.rules.at(record.extra);
+    const std::string_view pattern = rule.sentence.english;
+    const std::string sentence = ruleSentence(plan, *run.trace, index).render({language});
+    SCOPED_TRACE(sentence);
+    ASSERT_FALSE(sentence.empty());
+    // These stand for an amount that was not noted, a placeholder that was not filled, and a missing id.
+    for (const char* gap : {"?", "%", "4294967295"}) ASSERT_FALSE(sentence.contains(gap)) << gap;
+    const auto expectName = [&](std::string_view placeholder, Noun noun, std::uint32_t id) {
+        if (!pattern.contains(placeholder)) return;
+        if (noun == Noun::task) {
+            ASSERT_LT(id, plan.graph->taskCount());
+            EXPECT_TRUE(sentence.contains(plan.graph->name(TaskId(id))));
+        } else if (noun == Noun::node) {
+            ASSERT_LT(id, plan.platform->nodeCount());
+            EXPECT_TRUE(sentence.contains(plan.platform->node(NodeId(id)).name));
+        }
+    };
+    expectName("%task", Noun::task, record.subject);
+    expectName("%node", Noun::node, record.a);
+    expectName("%other", rule.other, record.b);
+}
+
 // RAY_RANDOM_RUNS asks for more of them.
 TEST(RayRandomRuns, EndKeepTheRulesAndSayWhy) {
     const char* asked = std::getenv("RAY_RANDOM_RUNS");
@@ -126,9 +152,7 @@ TEST(RayRandomRuns, EndKeepTheRulesAndSayWhy) {
         const RunPtr run = randomRayRun(seed);
         for (std::size_t i = 0; i < run->trace->size() && seed <= 60; ++i) {
             if ((*run->trace)[i].kind != RecordKind::ruleApplied) continue;
-            const std::string sentence = ruleSentence(*run->scenario->system, *run->trace, i)
-                                             .render({seed % 2 == 0 ? Language::chinese : Language::english});
-            ASSERT_TRUE(sentence.find('?') == std::string::npos && sentence.find("4294967295") == std::string::npos) << sentence;
+            ASSERT_NO_FATAL_FAILURE(expectCompleteRaySentence(*run, i, seed % 2 == 0 ? Language::chinese : Language::english));
         }
     }
     EXPECT_EQ(rayTexts().rules.size(), static_cast<std::size_t>(RayRule::lostLineage) + 1);
