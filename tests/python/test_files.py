@@ -102,6 +102,21 @@ class Pinned:
         self.assertRegex(done.stderr, r"(?s)seen.*wrong.py:3: NameError")
         self.assertRegex(self.command("run", GRAPHS[0], "--scheduler", "broken.py").stderr, "broken.py:2: SyntaxError")
 
+    def test_a_file_imports_its_own_neighbours_and_a_constant_is_no_scheduler(self):
+        self.write("s.json", RENTED)
+        for node in (0, 1):
+            (self.folder / f"v{node}").mkdir()
+            self.write(f"v{node}/choice.py", f"NODE = {node}\n")
+            self.write(f"v{node}/node.py", "from choice import NODE\ndef plan(view):\n    view.schedule.place(0, NODE)\n")
+        rows = self.data("sweep", "s.json", "--schedulers", "v0/node.py,v1/node.py", "--jobs", 1)["rows"]
+        self.assertEqual([row["makespan"] for row in rows], [3600, 1800])
+
+    def test_the_values_of_using_in_a_file_are_refused(self):
+        self.write("half.py", "import clusterloom\nhalf = clusterloom.using(lambda run: run.makespan / 2, better='more')\n")
+        with self.assertRaisesRegex(clusterloom.Error, "values of using"):
+            clusterloom.compare(RENTED, "heft,fifo", rank_by=str(self.folder / "half.py"))
+        self.assertIn("values of using", self.command("run", GRAPHS[0], "--metric", "half.py").stderr)
+
     def test_the_random_module_follows_the_seed(self):
         self.write("dice.py", """import random
 def dice(view):

@@ -25,7 +25,8 @@ def defined_in(path: str, text: str, name: str) -> Any:
     if (folder := os.path.dirname(path)) not in sys.path:
         sys.path.append(folder)
     exec(compile(text, path, "exec"), vars(module))
-    members = {key: value for key, value in vars(module).items() if not isinstance(value, types.ModuleType)}
+    members = {key: value for key, value in vars(module).items()
+               if type(value) not in (types.ModuleType, bool, int, float, str, tuple, list, set, dict)}
     alike = [key for key in members if re.sub(r"[\W_]", "", key).lower() == re.sub(r"[\W_]", "", stem).lower()]
     if name in members or (not name and alike):
         return members[name or (stem if stem in alike else alike[0])]

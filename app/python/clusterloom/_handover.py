@@ -20,22 +20,17 @@ from ._errors import Error
 from ._files import defined_in
 from ._native import runs, scenarios
 from ._run import Run
-from ._scheduler import Named, _rules_of
+from ._scheduler import _rules_of, unwrapped
 from ._studies import metric_value
 
 
-def _scheduler(source: list[str]) -> Any:
-    scheduler = defined_in(*source)
-    while isinstance(scheduler, Named):
-        if scheduler.arguments:
-            raise Error(source[0], "", f"write the values of using() behind the file's name, as in FILE.py{scheduler.arguments}")
-        scheduler = scheduler.scheduler
-    return scheduler
+def _definition(source: list[str]) -> Any:
+    return unwrapped(source[0], defined_in(*source))
 
 
 def _declare(request: dict[str, Any]) -> str:
     """"plan" or "react", and the scheduler's declaration."""
-    rules = _rules_of(_scheduler(request["source"]), False)
+    rules = _rules_of(_definition(request["source"]), False)
     return f"{'plan' if rules.react is None else 'react'} {rules.declaration}"
 
 
@@ -43,7 +38,7 @@ def _simulate(request: dict[str, Any]) -> str:
     """Writes the packed run of a scenario, whose schedulers `own:NAME` are the "sources"."""
     random.seed(request["seed"])
     np.random.seed(request["seed"] % 2**32)
-    makers = {name: functools.partial(_rules_of, _scheduler(source), len(request["sources"]) > 1)
+    makers = {name: functools.partial(_rules_of, _definition(source), len(request["sources"]) > 1)
               for name, source in request["sources"].items()}
     scenario = scenarios.Scenario.parse(request["scenario"], request["folder"])
     Path(request["run"]).write_bytes(scenario.simulate(makers, scenarios.Recording.full, None).pack())
@@ -53,7 +48,7 @@ def _simulate(request: dict[str, Any]) -> str:
 def _measure(request: dict[str, Any]) -> str:
     """The value of a metric for a packed run."""
     run = Run(runs.unpack(Path(request["run"]).read_bytes()))
-    return repr(metric_value(defined_in(*request["source"]), run))
+    return repr(metric_value(_definition(request["source"]), run))
 
 
 def _failure(problem: BaseException, paths: list[str]) -> list[str]:
@@ -83,7 +78,9 @@ def serve() -> None:
     os.dup2(2, 1)  # what the user's code prints is no answer
     sys.stdin = open(os.devnull)
     print(json.dumps(["done", ""]), file=answers)
+    search_path = sys.path.copy()
     for request in map(json.loads, requests):
+        sys.path[:] = search_path  # the folder of an earlier file may have modules of the same names
         paths = [source[0] for source in request.get("sources", {"": request.get("source")}).values()]
         try:
             os.chdir(request["current"])

@@ -12,6 +12,7 @@ import sys
 from dataclasses import dataclass
 from typing import Any, Callable, Mapping, NamedTuple, Optional, Protocol, SupportsIndex, TypeVar, Union, overload
 
+from ._errors import Error
 from ._files import named_file
 from ._native.view import View
 from ._program import ProcessMaker, declaration_of, is_program, joined_arguments, with_arguments
@@ -106,6 +107,15 @@ def using(scheduler: OwnScheduler, /, **params: object) -> Named:
     return Named(_name_of(scheduler), scheduler, joined_arguments(earlier, params))
 
 
+def unwrapped(file: str, definition: Any) -> Any:
+    """A file's scheduler or metric without named(). Its values stand behind the file's name, so using() is refused."""
+    while isinstance(definition, Named):
+        if definition.arguments:
+            raise Error(file, "", f"write the values of using() behind the file's name, as in FILE.py{definition.arguments}")
+        definition = definition.scheduler
+    return definition
+
+
 class Rules(NamedTuple):
     """What the engine calls in one run."""
 
@@ -179,9 +189,10 @@ class OwnSchedulers:
         self._copies = copies
 
     def loaded(self, text: str) -> Optional[Named]:
-        """What a text `FILE.py:NAME[key=value]` names; None for any other text. A file runs once for each call."""
+        """What a text `FILE.py:NAME[key=value]` names; None for any other text. Each text runs its file once."""
         if text not in self._loaded and (found := named_file(text)):
-            self._loaded[text] = Named(*found)
+            name, definition, arguments = found
+            self._loaded[text] = Named(name, unwrapped(text, definition), arguments)
         return self._loaded.get(text)
 
     def restored(self, value: Any) -> Any:
