@@ -11,6 +11,20 @@
 namespace loom {
 namespace {
 
+struct PaxosProposal {
+    double ballot = 0;
+    std::string value{};
+    auto operator<=>(const PaxosProposal&) const = default;
+};
+
+// What the process has accepted after the event. Its state shows that as "ballot: value".
+std::optional<PaxosProposal> acceptedAfter(const OrderedEvent& event) {
+    const std::string accepted = valueIn(event.state, "accepted");
+    const std::size_t colon = accepted.find(": ");
+    if (colon == std::string::npos) return std::nullopt;
+    return PaxosProposal{finiteNumber(accepted.substr(0, colon)).value_or(0), accepted.substr(colon + 2)};
+}
+
 // Of the promises that the proposer had when it sent the accept, the first with the highest accepted ballot.
 std::optional<std::size_t> decidingPromise(const OrderedRun& run, const OrderedMessage& accept) {
     std::optional<std::size_t> deciding;
@@ -28,11 +42,11 @@ std::optional<std::size_t> decidingPromise(const OrderedRun& run, const OrderedM
 
 // The last of the proposals with a majority whose value its proposer did not want.
 void explainAdoption(const Exercise& exercise, const OrderedRun& run, const std::string& chosen,
-                     const std::set<std::string>& winners, ExerciseConclusion& made) {
+                     const std::set<PaxosProposal>& winners, ExerciseConclusion& made) {
     for (const OrderedMessage& accept : run.messages) {
         const OrderedEvent& proposal = run.events[run.events[accept.sent].cause];
         if (accept.content.type != "accept" ||
-            !winners.contains(accept.content.values.front() + ": " + accept.content.values.back()) ||
+            !winners.contains({finiteNumber(accept.content.values.front()).value_or(0), accept.content.values.back()}) ||
             proposal.input.values.back() == chosen)
             continue;
         made.answer = Message("%1 is chosen, although %2 wanted %3.",
@@ -56,20 +70,11 @@ bool contradictsStart(const Exercise& exercise, const OrderedEvent& start) {
     });
 }
 
-struct PaxosProposal {
-    double ballot = 0;
-    std::string value{};
-    auto operator<=>(const PaxosProposal&) const = default;
-};
-
 // With its acceptors, each proposal that has been accepted up to and in `last`.
 std::map<PaxosProposal, std::set<ProcessId>> acceptedUpTo(const OrderedRun& run, const OrderedEvent& last) {
     std::map<PaxosProposal, std::set<ProcessId>> acceptors;
-    for (const OrderedEvent& event : std::span(run.events.data(), &last + 1)) {
-        const std::string accepted = valueIn(event.state, "accepted");
-        if (const std::size_t colon = accepted.find(": "); colon != std::string::npos)
-            acceptors[{finiteNumber(accepted.substr(0, colon)).value_or(0), accepted.substr(colon + 2)}].insert(event.process);
-    }
+    for (const OrderedEvent& event : std::span(run.events.data(), &last + 1))
+        if (const std::optional<PaxosProposal> accepted = acceptedAfter(event)) acceptors[*accepted].insert(event.process);
     return acceptors;
 }
 
@@ -100,24 +105,33 @@ Message objectToProposals(const Exercise& exercise, const OrderedRun& run, const
 }  // namespace
 
 ExerciseConclusion concludePaxos(const Exercise& exercise, const OrderedRun& run) {
-    std::map<std::string, std::set<ProcessId>> acceptors;  // by "ballot: value"
-    std::set<std::string> winners;
+    std::map<PaxosProposal, std::set<ProcessId>> acceptors;
+    std::set<PaxosProposal> winners;
     std::vector<std::string> chosen;
     Message first;
+    const auto namesOf = [&](const std::set<ProcessId>& processes) {
+        Messages names;
+        for (const ProcessId each : processes) names.push_back(Message::verbatim(processNameIn(exercise, each)));
+        return joinAsList(names);
+    };
     for (const OrderedEvent& event : run.events) {
-        const std::string proposal = valueIn(event.state, "accepted");
-        const std::size_t colon = proposal.find(": ");
-        if (colon == std::string::npos) continue;
-        acceptors[proposal].insert(event.process);
-        if (2 * acceptors[proposal].size() <= exercise.listed) continue;
-        winners.insert(proposal);
-        if (ranges::count(chosen, proposal.substr(colon + 2)) > 0) continue;
-        chosen.push_back(proposal.substr(colon + 2));
-        Messages majority;
-        for (const ProcessId each : acceptors[proposal]) majority.push_back(Message::verbatim(processNameIn(exercise, each)));
-        first = Message("The first majority for it is %1, with ballot %2.", {joinAsList(majority), proposal.substr(0, colon)});
+        const std::optional<PaxosProposal> proposal = acceptedAfter(event);
+        if (!proposal) continue;
+        acceptors[*proposal].insert(event.process);
+        if (2 * acceptors[*proposal].size() <= exercise.listed) continue;
+        winners.insert(*proposal);
+        if (ranges::count(chosen, proposal->value) > 0) continue;
+        chosen.push_back(proposal->value);
+        first = Message("The first majority for it is %1, with ballot %2.",
+                        {namesOf(acceptors[*proposal]), formatNumber(proposal->ballot, 15)});
     }
-    if (chosen.empty()) return {Message("No value is chosen."), Message("No majority has accepted the same ballot.")};
+    if (chosen.empty()) {
+        Messages reasons{Message("No majority has accepted the same ballot.")};
+        for (const auto& [proposal, processes] : acceptors)
+            reasons.push_back(
+                Message("Ballot %1 is accepted only by %2.", {formatNumber(proposal.ballot, 15), namesOf(processes)}));
+        return {Message("No value is chosen."), joinSentences(reasons)};
+    }
     if (chosen.size() > 1)
         return {Message("Both %1 and %2 are chosen, which correct Paxos never allows.", {chosen[0], chosen[1]})};
     ExerciseConclusion made{Message("%1 is chosen.", {chosen.front()})};
@@ -133,6 +147,9 @@ Message objectToPaxos(const Exercise& exercise, const OrderedRun& run, const Ord
     const bool hasState = event.kind == OrderedEvent::Kind::start && !event.state.empty();
     if ((isAsked || hasState) && event.process.index() >= exercise.listed)
         return Message("%1 is no acceptor", {processNameIn(exercise, event.process)});
+    const bool acceptsAnew =
+        ranges::any_of(event.state, [](const StateLine& line) { return line.isNew && line.name == "accepted"; });
+    if (event.kind == OrderedEvent::Kind::arrival && !acceptsAnew) return {};
     // Only the event that brings a conflict about is blamed for it.
     const Message conflict = objectToProposals(exercise, run, event);
     return conflict.empty() || &event == run.events.data() || objectToProposals(exercise, run, *(&event - 1)).empty() ? conflict
