@@ -24,6 +24,7 @@ ExerciseDraft::ExerciseDraft()
       }) {
     text_.setDocumentLayout(new QPlainTextDocumentLayout(&text_));
     text_.setPlainText(QSettings().value(kKeptExercise).toString());
+    text_.setModified(false);
     connect(&text_, &QTextDocument::contentsChanged, this, [this] {
         if (text_.isModified()) QSettings().setValue(kKeptExercise, text_.toPlainText());
         solve();
@@ -57,6 +58,8 @@ bool ExerciseDraft::open(const QString& path) {
     replace(toQString(*content), path);
     return true;
 }
+
+void ExerciseDraft::forget() { QSettings().remove(kKeptExercise); }
 
 Status ExerciseDraft::saveAs(const QString& path) {
     if (Status written = writeFileAtomically(path.toStdString(), text_.toPlainText().toStdString()); !written) return written;

@@ -8,7 +8,7 @@
 
 namespace loom {
 
-// A part of the studio. The text is kept in the settings, so that closing the window loses nothing. GUI thread only.
+// A part of the studio. The text is kept in the settings, so that a crash loses nothing. GUI thread only.
 class ExerciseDraft : public QObject {
     Q_OBJECT
 
@@ -28,6 +28,8 @@ public:
     // Returns false, and changes nothing, if the file is neither an exercise nor a history of registers.
     bool open(const QString& path);
     Status saveAs(const QString& path);
+    // The next start does not show the present text.
+    static void forget();
 
 signals:
     void solved();

@@ -6,6 +6,7 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QMenu>
+#include <QMessageBox>
 #include <QPainter>
 #include <QScrollArea>
 #include <QSplitter>
@@ -20,6 +21,7 @@
 #include "app/text/text.h"
 #include "app/views/canvas/canvas.h"
 #include "app/views/canvas/drawing_painter.h"
+#include "app/window/window_extension.h"
 #include "app/window/window_parts.h"
 #include "core/base/file.h"
 
@@ -244,6 +246,31 @@ void ExercisePage::exportSheet() {
     emit message(written ? tr("Saved as %1.").arg(path) : messageText(written.error().message()));
 }
 
+namespace {
+
+// The exercise in the window: its page is shown on request, and its unsaved text is asked about.
+class ExerciseInWindow : public WindowExtension {
+public:
+    explicit ExerciseInWindow(const Navigator& navigator) : WindowExtension(navigator) {
+        connect(&studio_.part<ExerciseDraft>(), &ExerciseDraft::wanted, this, [this] { navigator_.showView("exercise"); });
+    }
+
+    bool mayClose() override {
+        const QTextDocument& text = *studio_.part<ExerciseDraft>().text();
+        if (!text.isModified()) return true;
+        navigator_.showView("exercise");
+        const auto button =
+            QMessageBox::question(navigator_.window(), ExercisePage::tr("Unsaved exercise"),
+                                  ExercisePage::tr("The exercise has changes that are not saved. Save them?"),
+                                  QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, QMessageBox::Save);
+        if (button == QMessageBox::Save) navigator_.window()->findChild<ExercisePage*>()->save(false);
+        if (button == QMessageBox::Discard) ExerciseDraft::forget();
+        return button == QMessageBox::Discard || !text.isModified();
+    }
+};
+
+}  // namespace
+
 bool openExerciseFile(const Navigator& navigator, const QStringList& paths) {
     if (paths.size() != 1 || !navigator.studio().part<ExerciseDraft>().open(paths.first())) return false;
     navigator.showView("exercise");
@@ -262,11 +289,7 @@ void addExercisePage(Feature& feature) {
                      .isUnlisted = true,
                      .manual = "how-to/write-an-exercise.md"},
                     {figure});
-    feature.extendWindow = [](WindowParts& parts) {
-        const Navigator& navigator = parts.navigator;
-        QObject::connect(&navigator.studio().part<ExerciseDraft>(), &ExerciseDraft::wanted, navigator.window(),
-                         [&navigator] { navigator.showView("exercise"); });
-    };
+    feature.extendWindow = [](WindowParts& parts) { new ExerciseInWindow(parts.navigator); };
     feature.openMenus.push_back({"openExercise", QT_TRANSLATE_NOOP("Views", "Exercise"), fillExercises});
 }
 

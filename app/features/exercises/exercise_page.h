@@ -22,6 +22,8 @@ public:
 
     [[nodiscard]] bool idle() const override;
     void finishRendering() override;
+    // A text without a file of its own needs a name in any case.
+    void save(bool asksForName);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -30,8 +32,6 @@ protected:
 
 private:
     void showSolution();
-    // A text without a file of its own needs a name in any case.
-    void save(bool asksForName);
     void exportSheet();
 
     ExerciseDraft& draft_;

@@ -12,6 +12,8 @@
 #include "app/frame/page.h"
 #include "app/views/canvas/canvas.h"
 #include "app/window/main_window.h"
+#include "app/window/window_extension.h"
+#include "tests/app/support/answer_dialogs.h"
 #include "tests/app/support/qt_test.h"
 
 using namespace loom;
@@ -60,6 +62,23 @@ private slots:
         QTest::keyClick(window.findChild<QWidget*>("exerciseFigure"), Qt::Key_S, Qt::ControlModifier);
         QVERIFY(file.open(QIODevice::ReadOnly));
         QCOMPARE(file.readAll(), "Paxos with A, B, C, D");
+    }
+
+    void closingAsksAboutAnUnsavedExercise() {
+        MainWindow window(Remember::no);
+        window.show();
+        window.showView("exercise");
+        const auto mayClose = [&] {
+            return std::ranges::all_of(window.findChildren<WindowExtension*>(), &WindowExtension::mayClose);
+        };
+        QVERIFY(mayClose());
+        QTest::keyClicks(window.findChild<CodeEdit*>("exerciseText"), "Paxos");
+        for (const auto button : {QMessageBox::Cancel, QMessageBox::Discard}) {
+            test::DialogAnswers answers;
+            answers.press(button);
+            QCOMPARE(mayClose(), button == QMessageBox::Discard);
+            QVERIFY(answers.done());
+        }
     }
 
     void variantsAreWrittenForAClassAndOverwriteNothing() {
