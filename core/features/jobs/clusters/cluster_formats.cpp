@@ -1,5 +1,6 @@
 #include "core/features/jobs/clusters/cluster_formats.h"
 
+#include "core/features/jobs/clusters/kubernetes.h"
 #include "core/features/jobs/clusters/logged_nodes.h"
 #include "core/features/jobs/clusters/recorded_platform.h"
 #include "core/features/jobs/clusters/slurm_cluster.h"
@@ -19,11 +20,14 @@ Result<Platform> platformOfTrace(const Result<ImportedWorkload>& workload, const
     return platform;
 }
 
+// Nodes that are listed before their pods are the platform, rather than a cluster that the pods suggest.
+bool beginsWithKubernetesNode(std::string_view text) { return firstKubernetesKind(text) == "Node"; }
+
 }  // namespace
 
 std::optional<Result<Platform>> readRecordedPlatform(const PlatformText& input) {
     const WorkloadImporter* importer = hasTopLevelKey(input.text, "nodes") ? nullptr : importerOf(input.text);
-    if (importer == nullptr) return {};
+    if (importer == nullptr || (input.revision > ModelRevision::version19 && beginsWithKubernetesNode(input.text))) return {};
     Result<ImportedWorkload> workload =
         input.imports != nullptr ? input.imports->read(input.path, {}) : importer->read(input.text, kPlatformLimits);
     if (workload && input.revision <= ModelRevision::wholeCores)
@@ -33,7 +37,7 @@ std::optional<Result<Platform>> readRecordedPlatform(const PlatformText& input) 
 
 std::optional<Result<Platform>> readLongLogAsPlatform(const std::string& path, ImportCache* imports) {
     const WorkloadImporter* importer = importerOfFile(path);
-    if (importer == nullptr || !importer->outgrowsPlatforms) return {};
+    if (importer == nullptr || !importer->outgrowsPlatforms || beginsWithKubernetesNode(readBeginning(path))) return {};
     return platformOfTrace(imports != nullptr ? imports->read(path, {}) : importWorkload(path), path);
 }
 
