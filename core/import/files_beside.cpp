@@ -34,7 +34,7 @@ Result<FilesBeside> FilesBeside::of(const std::string& record, const std::vector
     if (!kept) return kept.error();
     std::map<std::string, std::string>& contents = files.kept_.emplace();
     for (KeptFile& file : *kept) {
-        files.parts_.push_back(file.name);
+        if (!file.name.ends_with('/')) files.parts_.push_back(file.name);
         contents.emplace(std::move(file.name), std::move(file.content));
     }
     return files;
@@ -48,7 +48,9 @@ std::string FilesBeside::pathOf(const std::string& name) const {
 
 bool FilesBeside::hasFile(const std::string& name) const {
     std::error_code failed;
-    return kept_ ? kept_->contains(normalName(name)) : !record_.empty() && fs::is_regular_file(pathOf(name), failed);
+    if (!kept_) return !record_.empty() && fs::is_regular_file(pathOf(name), failed);
+    // A final slash marks a file of which the saved run keeps only the name.
+    return kept_->contains(normalName(name)) || kept_->contains(normalName(name) + "/");
 }
 
 bool FilesBeside::hasFolder(const std::string& name) const {

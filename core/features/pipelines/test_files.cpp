@@ -71,7 +71,8 @@ bool TestFiles::wereSpread(std::uint32_t workers) const {
 }
 
 // pytest's report writes a/b/c.py and a.b/c.py alike. The report usually lies in the project's root, or in a folder of that.
-Message TestFiles::findPytestFiles(const FilesBeside& beside) {
+Message TestFiles::findPytestFiles(WorkloadDraft& draft) {
+    const FilesBeside& beside = *draft.beside;
     constexpr std::string_view kEnding = ".py";
     std::string missing, doubtful;
     bool hasFoundAny = false;
@@ -79,9 +80,12 @@ Message TestFiles::findPytestFiles(const FilesBeside& beside) {
         if (!file.name.ends_with(kEnding)) continue;
         const std::string module = withDots(file.name.substr(0, file.name.size() - kEnding.size()));
         std::string path;
-        for (const std::string root : {"", "../"})
-            if (path.empty())
-                path = beside.hasFile(root + file.name) ? file.name : pathOfModule(beside, root, module).erase(0, root.size());
+        for (const std::string root : {"", "../"}) {
+            path = beside.hasFile(root + file.name) ? file.name : pathOfModule(beside, root, module).erase(0, root.size());
+            if (path.empty()) continue;
+            draft.keepFile(root + path + "/");  // a saved run needs the name, but not the user's code
+            break;
+        }
         hasFoundAny = hasFoundAny || !path.empty();
         if (!path.empty()) {
             file.name = path;
@@ -196,8 +200,7 @@ Message TestFiles::listAdvice(bool namesSingleTests) const {
 Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
     if (files_.empty()) return failure("the report has no test");
     const bool spread = wereSpread(run.workers);
-    const Message missing =
-        runner == TestRunner::pytest && draft.assume().tests.empty() ? findPytestFiles(*draft.beside) : Message();
+    const Message missing = runner == TestRunner::pytest && draft.assume().tests.empty() ? findPytestFiles(draft) : Message();
     if (Status listed = keepListedFiles(draft); !listed) return listed;
     const std::string mark(runner == TestRunner::playwright ? kTitleMark : runner == TestRunner::maven ? "#" : "::");
     const std::vector<std::string>& patterns = draft.assume().split;

@@ -46,7 +46,7 @@ private:
     static double timeOfTests(const File& file);
     [[nodiscard]] bool wereSpread(std::uint32_t workers) const;
     // Renames the files to those on the disk. The result may be empty, or warns of a file that pytest would not find.
-    Message findPytestFiles(const FilesBeside& beside);
+    Message findPytestFiles(WorkloadDraft& draft);
     // Follows Assumptions::tests. No test can be added after it.
     Status keepListedFiles(WorkloadDraft& draft);
     [[nodiscard]] Message listAdvice(bool namesSingleTests) const;

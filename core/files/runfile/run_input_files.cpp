@@ -80,9 +80,11 @@ public:
         if (!files) return files.error();
         path = fs::absolute(report.path).string();
         if (Status taken = take(path, kWorkload, {}, joinTexts(report.filesBeside, "\n")); !taken) return taken;
-        for (const std::string& name : report.filesBeside)
-            if (Status taken = keepOnce(FilesBeside::keptName(path, name), [&] { return files->read(name, {}); }); !taken)
-                return taken;
+        for (const std::string& name : report.filesBeside) {
+            // A final slash marks a file of which only the name matters.
+            const auto read = [&] { return name.ends_with('/') ? Result<std::string>(std::string()) : files->read(name, {}); };
+            if (Status taken = keepOnce(FilesBeside::keptName(path, name), read); !taken) return taken;
+        }
         return Done{};
     }
 
