@@ -108,7 +108,16 @@ QString RecordedPane::comparison() const {
     if (!own_.run() || !state_->run()) return {};
     const double recorded = state_->run()->scenario->recordedMakespan.value_or(own_.run()->trace->end().seconds());
     const double shown = state_->run()->trace->end().seconds();
-    const QString times = tr("recorded %1, this run %2").arg(secondsText(recorded), secondsText(shown));
+    const Scenario& scenario = *state_->run()->scenario;
+    const auto& replay = scenario.report.replay;
+    // A scenario that was learnt from several runs shows only one of them, so the size tells which.
+    const auto timeOn = [&](double seconds, std::uint64_t cores) {
+        return replay && !replay->assumesWorkers
+                   ? messageText(Message("%1 on %2 %plural{core|cores}2", {secondsText(seconds).toStdString(), cores}))
+                   : secondsText(seconds);
+    };
+    const QString times = tr("recorded %1, this run %2")
+                              .arg(timeOn(recorded, replay ? replay->cores : 0), timeOn(shown, scenario.platform->totalCores()));
     return recorded > 0 ? QStringLiteral("%1 (%2)").arg(times, changeText(shown, recorded)) : times;
 }
 

@@ -82,7 +82,7 @@ private slots:
         const ScheduleCanvas* above = child<TimelineView>("timelineView")->canvas();
         const double at = above->mapTo(window_.get(), above->position(NodeId(0), 0, Time::fromSeconds(2))).x();
         QCOMPARE(pane()->canvas()->mapTo(window_.get(), pane()->canvas()->position(NodeId(0), 0, Time::fromSeconds(2))).x(), at);
-        QVERIFY(child<QLabel>("recordedWords")->text().contains(QStringLiteral("5 s")));
+        QVERIFY(child<QLabel>("recordedWords")->text().contains(QStringLiteral("recorded 5 s on 2 cores")));
         QCOMPARE(pane()->canvas()->model()->bars().size(), std::size_t{3});
     }
 
