@@ -330,11 +330,16 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
         return caller.blame("fail", Message("'%1': %2", {changed.error().place.substr(typed.size()), changed.error().cause}));
     if (!changed && overrides.sets(kLimitsPath) && !changed.error().file.empty()) return changed.error();
     if (!changed) return caller.blame("set", changed.error().message());
-    if (const Message kept = resizes ? keptNodesPhrase(variation.cluster(nullptr)->platform, *changed) : Message(); !kept.empty())
+    if (const Message kept = resizes ? keptNodesPhrase(variation.cluster(nullptr)->platform, *changed) : Message();
+        !kept.empty()) {
+        const bool canChoose = keepsFastestNodes(file, *variation.cluster(nullptr));
         caller.warn(Message(
             "the nodes differ in kind or place, and this size keeps %1%select{|; %3 cluster.add=-slowest keeps the fastest, "
             "evenly over any zones}2",
-            {kept, !overrides.keepsFastestNodes && keepsFastestNodes(file, *variation.cluster(nullptr)), caller.option("set")}));
+            {kept, !overrides.keepsFastestNodes && canChoose, caller.option("set")}));
+        if (overrides.keepsFastestNodes && canChoose)
+            caller.warn(Message("larger sizes add copies of the kept nodes, not the nodes that were left out"));
+    }
     file = std::move(*changed);
     return Done{};
 }
