@@ -129,12 +129,12 @@ Message outcomeOfMoves(const Run& run, const ManualSchedule& manual) {
                                                        {entry->task, entry->node, platform.node(shown[task].node).name})
                                              : Message("%1 cannot run on %2, which %select{is gone|lacks what it needs}3.",
                                                        {entry->task, entry->node, wanted.valid()});
-        stayed.push_back(Message("%1 runs on %2 from %3, as soon as its inputs and a core are there.",
-                                 {entry->task, entry->node, formatDuration(shown[task].start.seconds())}));
+        stayed.push_back(
+            Message("%1 runs on %2 from %3", {entry->task, entry->node, formatDuration(shown[task].start.seconds())}));
     }
-    if (stayed.size() > 1) stayed.clear();
-    if (isRepaired) stayed.emplace_back(Text("A failure places the other tasks anew."));
-    return joinSentences(stayed);
+    if (stayed.size() == 1)
+        return Message("%1%select{, its earliest start|; a failure moves others}2.", {stayed.front(), isRepaired});
+    return isRepaired ? Message("A failure places the other tasks anew.") : Message();
 }
 
 }  // namespace loom

@@ -235,6 +235,7 @@ private slots:
         QVERIFY(rowsOf("compareRanking").contains("fifo, 13 s"));
         QVERIFY(settle());
         QCOMPARE(said().text, "Your move gains 2 s: 11 s, where fifo has 13 s.");
+        QVERIFY2(said().detail.contains("earliest start") && said().detail.split(u' ').size() <= 20, qPrintable(said().detail));
         QString error;
         QVERIFY(document().save(folder_->filePath("moved.json"), &error));
         document().undoStack().undo();

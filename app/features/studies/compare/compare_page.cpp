@@ -189,7 +189,11 @@ void ComparePage::openRun(int place) {
 void ComparePage::showSentence() {
     if (studio().document().problem() && !studio().scenario()) return setSentence(runHeadline(studio()));
     const Headline said = comparisonHeadline(*comparison_, gap_->better(), gap_->worse());
-    setSentence({said.text, joinedSentences({gap_->reason(), ranking_->betterRival(), said.detail})});
+    // After a move, the one reason is what became of the task, until the user asks about another.
+    if (isOfMoves(*comparison_, gap_->better(), gap_->worse()))
+        setSentence({said.text, gap_->explainsTask() ? gap_->reason() : said.detail});
+    else
+        setSentence({said.text, joinedSentences({gap_->reason(), ranking_->betterRival(), said.detail})});
     setNotice(panes_->hasMovableTasks() ? tr("Drag a task to try another node or place.") : QString());
 }
 

@@ -90,11 +90,11 @@ Headline headlineOfMoves(const Comparison& comparison, const CompareSide& manual
         messageText(Message("%1: %2%select{| instead of %4}3, where %5 has %6.",
                             {said, comparison.metric().text(own), before && effect != 0, comparison.metric().text(from),
                              comparison.nameOf(changed).toStdString(), comparison.metric().text(other)}));
-    return {text, joinedSentences({messageText(manual.moves),
-                                   changed.run->plan.empty()
-                                       ? ComparisonPhrases::tr("Your schedule is a fixed plan, and does not react as %1 does.")
-                                             .arg(comparison.nameOf(changed))
-                                       : QString()})};
+    return {text, joinedSentences(
+                      {messageText(manual.moves),
+                       changed.run->plan.empty()
+                           ? ComparisonPhrases::tr("Unlike %1, your schedule is a fixed plan.").arg(comparison.nameOf(changed))
+                           : QString()})};
 }
 
 }  // namespace
@@ -112,6 +112,11 @@ LeastMakespan lowerBoundOf(const Comparison& comparison) {
     return shortest > least.seconds || least.isReachedBy(shortest) ? least : LeastMakespan();
 }
 
+bool isOfMoves(const Comparison& comparison, int better, int worse) {
+    const std::vector<std::size_t> pair = comparison.manualPair();
+    return ranges::count(pair, static_cast<std::size_t>(better)) + ranges::count(pair, static_cast<std::size_t>(worse)) == 2;
+}
+
 Headline comparisonHeadline(const Comparison& comparison, int better, int worse) {
     const auto& sides = comparison.sides();
     if (!comparison.scenario() || !comparison.idle()) return {ComparisonPhrases::tr("Simulating…")};
@@ -124,8 +129,7 @@ Headline comparisonHeadline(const Comparison& comparison, int better, int worse)
     if (ranked.empty()) return {ComparisonPhrases::tr("None of these runs has a result."), detail};
     if (better < 0 || std::max(better, worse) >= std::ssize(sides))
         return {labelled(comparison.nameOf(*ranked.front()), comparison.valueText(ranked.front()->value.value_or(0))), detail};
-    if (const std::vector<std::size_t> pair = comparison.manualPair();
-        ranges::count(pair, static_cast<std::size_t>(better)) + ranges::count(pair, static_cast<std::size_t>(worse)) == 2)
+    if (const std::vector<std::size_t> pair = comparison.manualPair(); isOfMoves(comparison, better, worse))
         return headlineOfMoves(comparison, *sides[pair.front()], *sides[pair.back()]);
     const auto entrant = [&](int place) {
         const CompareSide& side = *sides[static_cast<std::size_t>(place)];

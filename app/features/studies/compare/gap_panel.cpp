@@ -72,6 +72,7 @@ void GapPanel::forget() {
     gap_ = {};
     cause_ = {};
     reason_.clear();
+    explainsTask_ = false;
     chart_->setRemark({});
     emit reasonChanged();
 }
@@ -111,6 +112,7 @@ void GapPanel::choosePair() {
 }
 
 void GapPanel::sayCause() {
+    explainsTask_ = false;
     reason_ = messageText(reasonSentence(gap_, cause_, worse_->currentText().toStdString()));
     emit reasonChanged();
 }
@@ -152,6 +154,7 @@ void GapPanel::explain(int part) {
             view.setCursor(wait.since);
             view.select(task);
             reason_ = messageText(wait.text);
+            explainsTask_ = true;
             emit reasonChanged();
             emit taskShown(wait.node);
         };

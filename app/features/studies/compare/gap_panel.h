@@ -26,6 +26,8 @@ public:
     [[nodiscard]] const GapCause& cause() const { return cause_; }
     // The cause as a sentence, or the decision behind the selected part.
     [[nodiscard]] const QString& reason() const { return reason_; }
+    // Whether the reason is that of a task which the user has asked about.
+    [[nodiscard]] bool explainsTask() const { return explainsTask_; }
     // Opens the next part, or with -1 the previous one.
     void step(int direction);
 
@@ -49,6 +51,7 @@ private:
     RunGap gap_;
     GapCause cause_;
     QString reason_;
+    bool explainsTask_ = false;
     BackgroundJob job_;
 };
 

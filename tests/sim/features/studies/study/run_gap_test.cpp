@@ -152,8 +152,7 @@ TEST(MovedTask, WaitsForTheRepairOfItsNodeAndLeavesThePast) {
     };
     EXPECT_EQ(outcome(), "b cannot stay on n1: a failure sends it to n0.");
     pinMovedTasks(file, manual);
-    EXPECT_EQ(outcome(),
-              "b runs on n1 from 4.5 s, as soon as its inputs and a core are there. A failure places the other tasks anew.");
+    EXPECT_EQ(outcome(), "b runs on n1 from 4.5 s; a failure moves others.");
 }
 
 TEST(Rivals, OnlyThoseThatSaySoDependOnTheSeed) {
