@@ -32,6 +32,17 @@ std::string latexTable(const Message& caption, std::size_t numbers, const std::s
            "\\hline\n\\end{tabular}\n\\end{table*}\n";
 }
 
+// A mean that reads as the best one does is bold too, unless the constraints or the test set it apart.
+bool isBoldMean(const CurvePoint& point, std::size_t scheduler) {
+    const auto digitsOf = [&](std::size_t each) {
+        const std::string cell = point.cellText(each, " ");
+        return cell.substr(0, cell.find(' '));
+    };
+    return point.isBest(scheduler) ||
+           (point.isBest(point.best) && !point.differsFromBest(scheduler) && digitsOf(scheduler) == digitsOf(point.best) &&
+            (point.met.empty() || point.met[scheduler] == point.met[point.best]));
+}
+
 std::string latexMeans(const MetricCurves& curves) {
     std::string heading = latexText(curves.axis), rows;
     for (const std::string& name : curves.labels) heading += " & " + latexText(name);
@@ -40,7 +51,7 @@ std::string latexMeans(const MetricCurves& curves) {
         rows += latexText(point.label);
         for (std::size_t s = 0; s < curves.schedulers.size(); ++s) {
             const std::string cell = point.cellText(s, "\\,$\\pm$\\,");
-            rows += " & " + (point.isBest(s) ? "\\textbf{" + cell + "}" : cell);
+            rows += " & " + (isBoldMean(point, s) ? "\\textbf{" + cell + "}" : cell);
             if (point.differsFromBest(s)) rows += "\\rlap{$^*$}";
         }
         rows += " & " + latexText(point.friedman ? pValueText(point.friedman->p) : kNoFigure) + " \\\\\n";
