@@ -1,5 +1,8 @@
 #include "sim/features/programs/search/bug_search_report.h"
 
+#include <map>
+#include <utility>
+
 #include "core/features/programs/protocols/clients/client_plan.h"
 #include "core/features/programs/protocols/clients/clients.h"
 #include "core/features/programs/results/cause_section.h"
@@ -37,6 +40,31 @@ std::size_t probesUntilBug(const Counterexample& example) {
     return probes;
 }
 
+// The faults without a stated time come first, and the others follow in the order of their beginnings.
+Messages faultsInOrderOfTime(const ScenarioFile& file) {
+    FailurePlan untimed = file.failures;
+    std::multimap<Time, Message> timed;
+    const auto take = [&](auto list) {
+        for (const auto& fault : std::exchange(untimed.*list, {})) {
+            FailurePlan alone;
+            (alone.*list).push_back(fault);
+            timed.emplace(fault.at, Message::verbatim(failurePlanSentences(alone, false).front()));
+        }
+    };
+    take(&FailurePlan::crashes);
+    take(&FailurePlan::cuts);
+    take(&FailurePlan::slowdowns);
+    take(&FailurePlan::pauses);
+    take(&FailurePlan::partitions);
+    take(&FailurePlan::restarts);
+    take(&FailurePlan::messages);
+    const Messages clocks = clockFaultSentences(file);
+    for (std::size_t i = 0; i < clocks.size(); ++i) timed.emplace(file.of<ClockFaults>().list[i].at, clocks[i]);
+    Messages all = verbatim(failurePlanSentences(untimed, false));
+    for (const auto& [at, sentence] : timed) all.push_back(sentence);
+    return all;
+}
+
 }  // namespace
 
 Message bugSearchSummary(const BugSearchResult& result) {
@@ -59,7 +87,9 @@ Report bugSearchReport(const BugSearchResult& result) {
         section.line(
             Message("The search varied the seed and added these kinds of fault: %1.", {joinAsList(verbatim(result.faults))}));
     else if (!result.followsAims)
-        section.line(Message("The search varied the seed and added no faults."));
+        section.line(result.found && faultCountOf(*result.found->run->scenario) > 0
+                         ? Message("The search varied only the seed; the faults are the scenario's own.")
+                         : Message("The search varied the seed and added no faults."));
     if (result.cancelled) section.line(Message("It was stopped before its end."));
     section.line(bugSearchSummary(result));
     section.data = ReportValue::object({{"passed", result.passed()},
@@ -89,8 +119,7 @@ Report bugSearchReport(const BugSearchResult& result) {
             Message("Besides its operations, this run has %1 %plural{probe|probes}1. Probes are requests that the clients send "
                     "after the faults, to see whether the servers have recovered.",
                     {probes}));
-    Messages faults = verbatim(failurePlanSentences(shrunk.run->scenario->file.failures, false));
-    for (const Message& sentence : clockFaultSentences(shrunk.run->scenario->file)) faults.push_back(sentence);
+    const Messages faults = faultsInOrderOfTime(shrunk.run->scenario->file);
     if (!faults.empty()) section.paragraph(Message("Its faults:"));
     section.details(faults);
     if (shrunk.rule != kTargetRule) addCauses(*shrunk.run, shrunk.record, section);
