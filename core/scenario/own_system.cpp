@@ -15,12 +15,6 @@
 namespace loom {
 namespace {
 
-JobDefaults jobDefaultsOf(const WorkloadSource& workload) {
-    if (const auto* spec = std::get_if<Spec>(&workload)) return defaultsOfGenerator(*spec);
-    const JobDescription* job = describedJobOf(workload);
-    return job != nullptr ? job->defaults() : JobDefaults();
-}
-
 std::string_view familyOfSystem(std::string_view name) {
     const System* system = findSystem(name);
     return system != nullptr ? system->family : std::string_view();
@@ -35,6 +29,12 @@ void followSystem(ScenarioFile& file, const ScenarioFile& before) {
 }
 
 }  // namespace
+
+JobDefaults jobDefaultsOf(const WorkloadSource& workload) {
+    if (const auto* spec = std::get_if<Spec>(&workload)) return defaultsOfGenerator(*spec);
+    const JobDescription* job = describedJobOf(workload);
+    return job != nullptr ? job->defaults() : JobDefaults();
+}
 
 const char* ownSystemOf(const WorkloadSource& workload) { return jobDefaultsOf(workload).system; }
 

@@ -11,6 +11,8 @@
 
 namespace loom {
 
+struct JobDefaults;
+JobDefaults jobDefaultsOf(const WorkloadSource& workload);
 // The system that the workload takes where none is named; null: a scheduler can run it.
 const char* ownSystemOf(const WorkloadSource& workload);
 // The only platform builder that suits the workload, or null.

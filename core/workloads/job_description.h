@@ -6,6 +6,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 
 #include "core/base/function.h"
 #include "core/base/result.h"
@@ -35,6 +36,8 @@ struct JobDefaults {
     const char* platform = nullptr;  // the only platform builder that suits the job, if there is one
     // Sizes a platform for the job under `system`. Returns nothing if any platform will do.
     std::optional<Spec> (*fittingPlatform)(const SystemJob& job, const Spec& system) = nullptr;
+    // The key beside `key` that says what the system of the job's log had in its place; null if there is none.
+    const char* (*loggedKeyOf)(std::string_view key) = nullptr;
 };
 
 // Immutable. Two are equal if their json() is. `--set workload.PATH` changes that JSON and reads it again.

@@ -24,7 +24,12 @@ std::optional<Spec> platformOfService(const SystemJob& made, const Spec& /*syste
                  {"cores", std::to_string(first.cores.value_or(std::min(first.workers, 1024U)))}}};
 }
 
-constexpr JobDefaults kServiceDefaults{.system = "service", .fittingPlatform = platformOfService};
+const char* loggedKeyOfService(std::string_view key) {
+    return sameParameter(key, "workers") ? "loggedWorkers" : sameParameter(key, "instances") ? "loggedInstances" : nullptr;
+}
+
+constexpr JobDefaults kServiceDefaults{
+    .system = "service", .fittingPlatform = platformOfService, .loggedKeyOf = loggedKeyOfService};
 
 void describeServiceStep(Fields& f, ServiceStep& step) {
     f.key("name", "the column of a table of requests that has its times; default: the name of the tier")
