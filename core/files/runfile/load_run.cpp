@@ -244,7 +244,7 @@ Result<RunPtr> readRun(const std::string& path) {
         run->systemFigures = systemFigures(*system, systemTotals(*system, *run->trace));
     if (const Status status = readSearch(*parts, *run); !status) return status.error();
     run->plan = std::move(parts->plan);
-    run->totals.lastCommit = Time::fromSeconds(computeMetrics(*run).makespan);  // files hold no totals
+    run->totals.lastCommit = lastCommitIn(*run->trace);  // files hold no totals
     return RunPtr(std::move(run));
 }
 

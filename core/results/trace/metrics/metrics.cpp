@@ -353,6 +353,14 @@ std::vector<double> nodeUtilisationOf(const Run& run) {
     return metrics.nodeUtilisation;
 }
 
+Time lastCommitIn(const Trace& trace) {
+    for (std::size_t i = trace.size(); i-- > 0;)
+        if (const Record& record = trace[i];
+            record.kind == RecordKind::computeEnd || record.kind == RecordKind::taskDropped || completesJob(record))
+            return record.time;
+    return Time::zero();
+}
+
 Metrics computeMetrics(const Run& run) {
     std::optional<ResponseTimes> responses;
     return computeMetrics(run, responses);

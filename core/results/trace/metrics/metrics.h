@@ -50,6 +50,8 @@ struct Metrics {
     LOOM_DECLARE_SPECIAL_MEMBERS(Metrics);
 };
 Metrics computeMetrics(const Run& run);
+// RunTotals::lastCommit, from the records.
+Time lastCommitIn(const Trace& trace);
 // Metrics::nodeUtilisation alone, which takes a third of the time.
 std::vector<double> nodeUtilisationOf(const Run& run);
 
