@@ -45,20 +45,24 @@ bool areProbabilities(const std::vector<float>& row, bool mustAddUp) {
            (!mustAddUp || std::abs(std::accumulate(row.begin(), row.end(), 0.0) - 1) < 0.01);
 }
 
+bool isCalled(const NetworkOutput& output, std::initializer_list<const char*> words) {
+    const std::string name = lowerCase(output.name);
+    return ranges::any_of(words, [&](const char* word) { return name.contains(word); });
+}
+
 // An embedding is a row of numbers too, which only its name, its length of 1 or a size such as 512 gives away. The rows of a
 // detector come with others.
 bool holdsScores(const NetworkOutput& output, bool isOnlyOutput, const OnnxSummary& summary, std::size_t labels) {
-    const auto isCalled = [name = lowerCase(output.name)](std::initializer_list<const char*> words) {
-        return ranges::any_of(words, [&](const char* word) { return name.find(word) != std::string::npos; });
-    };
     const std::vector<float>& row = output.row;
     if (row.size() == 1) return isOnlyOutput && summary.lastOperator == "Sigmoid";
     if (row.empty() || row.size() > kMaxClasses) return false;
     if (row.size() == labels) return true;
-    if (!isOnlyOutput) return isCalled({"logit", "prob", "softmax"});
+    if (!isOnlyOutput) return isCalled(output, {"logit", "prob", "softmax"});
     const bool isUnitVector = std::abs(std::inner_product(row.begin(), row.end(), row.begin(), 0.0) - 1) < 1e-4;
-    return areProbabilities(row, true) || isCalled({"logit"}) ||
-           !(isUnitVector || row.size() % 64 == 0 || isCalled({"embed", "feature", "hidden", "pooler"}));
+    return areProbabilities(row, true) || isCalled(output, {"logit"}) ||
+           !(isUnitVector || row.size() % 64 == 0 ||
+             isCalled(output, {"embed", "feature", "hidden", "pooler", "regress", "yaw", "angle", "box", "coord", "landmark",
+                               "keypoint"}));
 }
 
 // Runs the network on noise to learn what its outputs are; what cannot run is refused here.
@@ -76,6 +80,8 @@ Status examineOutputs(NeuralNetwork& network, const OnnxSummary& summary, std::s
     network.classes = std::max<std::size_t>(scores->row.size(), 2);
     network.scoreOutput = static_cast<std::size_t>(scores - outputs->begin());
     network.givesProbabilities = areProbabilities(scores->row, summary.lastOperator != "Sigmoid");
+    if (!network.givesProbabilities && scores->row.size() != labels && !isCalled(*scores, {"logit", "prob", "score", "class"}))
+        network.guessedOutput = scores->name;
     return Done{};
 }
 
@@ -97,7 +103,10 @@ TopClass NeuralNetwork::topClassOf(const std::vector<NetworkOutput>& outputs) co
     if (classes == 0) return {};
     const std::vector<float>& row = outputs.at(scoreOutput).row;
     if (row.size() == 1) return topClass({1 - row[0], row[0]}, true);  // a binary classifier gives the probability of class 1
-    return row.size() == classes ? topClass(row, givesProbabilities) : TopClass();
+    if (row.size() != classes) return {};
+    TopClass top = topClass(row, givesProbabilities || isMultiLabel);
+    if (top.label >= 0 && isMultiLabel && !givesProbabilities) top.probability = 1 / (1 + std::exp(-top.probability));
+    return top;
 }
 
 Status checkInferenceIsBuilt() {

@@ -61,6 +61,8 @@ struct NeuralNetwork {
     std::size_t classes = 0;       // 0: it is no classifier
     std::size_t scoreOutput = 0;
     bool givesProbabilities = false;
+    bool isMultiLabel = false;    // several classes may apply, so each score gets a sigmoid
+    std::string guessedOutput{};  // the name of the scores' output, if nothing but its shape says that it holds scores
 };
 
 // Fails in a build without an engine.

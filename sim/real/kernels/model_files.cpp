@@ -35,6 +35,13 @@ std::vector<std::string> withoutNumbers(std::vector<std::string> lines) {
     return names;
 }
 
+// The names from number 0 up to the first that is missing.
+std::vector<std::string> inOrderOfNumbers(std::map<std::string, std::string> byNumber) {
+    std::vector<std::string> names;
+    while (auto next = byNumber.extract(std::to_string(names.size()))) names.push_back(std::move(next.mapped()));
+    return names;
+}
+
 std::string folderKey(std::string_view name) {
     std::string key = lowerCase(trim(name));
     std::ranges::replace_if(
@@ -102,10 +109,37 @@ Result<std::vector<std::string>> readLabels(const std::string& path) {
             std::string& name = byNumber[member.key()] = member.text();
             member.each([&](JsonValue part) { name += (name.empty() ? "" : " ") + part.text(); });
         });
-        while (auto next = byNumber.extract(std::to_string(names.size()))) names.push_back(std::move(next.mapped()));
+        if (names.empty()) names = inOrderOfNumbers(std::move(byNumber));
     });
     if (!read) return read.error();
     return names;
+}
+
+std::vector<std::string> labelsOfMetadata(std::string_view text) {
+    std::map<std::string, std::string> byNumber;
+    std::string number;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const char letter = text[at];
+        if (letter >= '0' && letter <= '9') number += letter;
+        if (letter != '\'' && letter != '"') continue;
+        std::string name;
+        while (++at < text.size() && text[at] != letter) {
+            if (text[at] == '\\' && at + 1 < text.size() && (text[at + 1] == letter || text[at + 1] == '\\')) ++at;
+            name += text[at];
+        }
+        if (at == text.size()) return {};
+        if (text.substr(at + 1).starts_with(':'))
+            number = std::move(name);
+        else
+            byNumber.emplace(number.empty() ? std::to_string(byNumber.size()) : std::exchange(number, {}), std::move(name));
+    }
+    return inOrderOfNumbers(std::move(byNumber));
+}
+
+std::string problemTypeOf(const std::string& model) {
+    std::string type;
+    const std::string config = fileBesideModel(model, "config.json");
+    return !config.empty() && readJsonFile(config, [&](JsonValue root) { type = root["problem_type"].text(); }) ? type : "";
 }
 
 std::vector<std::int32_t> classesOfFolders(const std::vector<std::string>& files, std::size_t classes,

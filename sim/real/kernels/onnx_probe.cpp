@@ -116,6 +116,15 @@ std::string textOfField(std::string_view message, std::uint32_t number) {
 
 }  // namespace
 
+// ModelProto: metadata_props = 14 { key = 1, value = 2 }.
+std::string onnxMetadata(std::string_view bytes, std::string_view key) {
+    std::string value;
+    forEachField(bytes, [&](const Field& f) {
+        if (f.number == 14 && textOfField(f.bytes, 1) == key) value = textOfField(f.bytes, 2);
+    });
+    return value;
+}
+
 // ModelProto: graph = 7. GraphProto: node = 1, initializer = 5, input = 11, output = 12.
 Result<OnnxSummary> probeOnnx(std::string_view bytes) {
     std::string_view graph;

@@ -30,4 +30,7 @@ struct OnnxSummary {
 // truncated files and models without exactly one input that is not a weight.
 Result<OnnxSummary> probeOnnx(std::string_view bytes);
 
+// The value of a key of the model's metadata; empty if it has none.
+std::string onnxMetadata(std::string_view bytes, std::string_view key);
+
 }  // namespace loom

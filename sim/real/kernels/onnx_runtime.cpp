@@ -41,6 +41,10 @@ struct OnnxRuntime {
         const std::filesystem::path own =
             std::filesystem::path(runningProgramPath()).parent_path() / "../lib/clusterloom/libonnxruntime.so";
         std::vector<std::string> names{own.string(), "libonnxruntime.so.1", "libonnxruntime.so", "libonnxruntime.dylib"};
+        // Debian's library has only a name with the minor version, such as libonnxruntime.so.1.21, unless its headers are
+        // installed.
+        for (std::uint32_t minor = ORT_API_VERSION + 30; minor >= kInterface; --minor)
+            names.push_back("libonnxruntime.so.1." + std::to_string(minor));
         if (const char* named = std::getenv("CLUSTERLOOM_ONNXRUNTIME"); named != nullptr && *named != '\0') names = {named};
         void* entry = nullptr;
         for (const std::string& name : names)

@@ -72,7 +72,42 @@ void readProcessorSizes(JsonValue config, StatedPreprocessing& stated) {
     } else {
         stated.values["size"] = side && !(size.number() && isSquare) ? exactNumber(*side) : sidesOfConfig(size);
     }
-    if (size["longest_edge"] || (size && stated.values["size"].empty())) stated.notes.push_back(Message::verbatim("size"));
+    // Without a crop, the shorter side alone keeps the image's shape. LeViT's processor enlarges it by 256 / 224.
+    const bool isOtherSize = size["shortest_edge"] && (type.starts_with("Levit") || (!crops && !type.starts_with("ConvNext")));
+    if (isOtherSize || size["longest_edge"] || (size && stated.values["size"].empty()))
+        stated.notes.push_back(Message::verbatim("size"));
+}
+
+// Also true of a key that is switched off, or that has no effect on the pixels. The readers name the values that they lack.
+bool isFollowed(JsonValue member, JsonValue config) {
+    constexpr std::string_view kKnown[]{"do_center_crop",
+                                        "do_rescale",
+                                        "do_normalize",
+                                        "do_convert_rgb",
+                                        "do_flip_channel_order",
+                                        "do_flip_channels",
+                                        "size",
+                                        "resample",
+                                        "rescale_factor",
+                                        "rescale_offset",
+                                        "include_top",
+                                        "image_mean",
+                                        "image_std",
+                                        "data_config",
+                                        "architecture",
+                                        "image_processor_type",
+                                        "feature_extractor_type",
+                                        "processor_class",
+                                        "transformers_version",
+                                        "data_format",
+                                        "return_tensors"};
+    const std::string key = member.key();
+    if (key == "do_resize") return member.kind() != JsonKind::untruth;
+    if (member.kind() == JsonKind::null || member.kind() == JsonKind::untruth || key.starts_with('_')) return true;
+    if (key == "crop_size") return static_cast<bool>(config["do_center_crop"]);
+    if (key == "crop_pct") return processorTypeOf(config).starts_with("ConvNext");
+    if (key == "default_to_square") return !config["size"].number();
+    return ranges::count(kKnown, key) > 0;
 }
 
 void readProcessorConfig(JsonValue config, StatedPreprocessing& stated) {
@@ -90,6 +125,9 @@ void readProcessorConfig(JsonValue config, StatedPreprocessing& stated) {
         stated.values["size"] = exactNumber(std::floor(side / timm["crop_pct"].number().value_or(0.875)));
         stated.values["crop"] = exactNumber(side);
         stated.values["filter"] = timm["interpolation"].text() == "bicubic" ? "bicubic" : "bilinear";
+        if (timm["interpolation"] && timm["interpolation"].text() != stated.values["filter"])
+            stated.notes.push_back(Message::verbatim("interpolation"));
+        if (timm["crop_mode"] && timm["crop_mode"].text() != "center") stated.notes.push_back(Message::verbatim("crop_mode"));
         mean = numbersOfConfig(timm["mean"]);
         deviation = numbersOfConfig(timm["std"]);
     }
@@ -100,10 +138,7 @@ void readProcessorConfig(JsonValue config, StatedPreprocessing& stated) {
     stated.values["mean"] = joinTexts(mean, " ", [](double each) { return exactNumber(each); });
     stated.values["deviation"] = joinTexts(deviation, " ", [](double each) { return exactNumber(each); });
     config.eachMember([&](JsonValue member) {
-        constexpr std::string_view kDone[]{"do_resize",      "do_center_crop",        "do_rescale",      "do_normalize",
-                                           "do_convert_rgb", "do_flip_channel_order", "do_flip_channels"};
-        if (member.isTrue() && member.key().starts_with("do_") && ranges::count(kDone, member.key()) == 0)
-            stated.notes.push_back(Message::verbatim(member.key()));
+        if (!isFollowed(member, config)) stated.notes.push_back(Message::verbatim(member.key()));
     });
     if (!stated.notes.empty())
         stated.notes = {
