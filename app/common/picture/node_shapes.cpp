@@ -115,7 +115,8 @@ Messages traitsOf(const ClusterFrame& frame, NodeId node) {
 // As many as fit, beginning with `facts`.
 void drawFacts(const ClusterFrame& frame, NodeId node, const Rect& room, Messages facts) {
     if (const StoreHistory* store = frame.failures.store()) facts.push_back(store->holdingsAfter(frame.replay.position(), node));
-    if (const double bytes = frame.history.bytesOn(node); bytes > 0)
+    // The threads of a real run do not hold the sizes that the workload states.
+    if (const double bytes = frame.history.bytesOn(node); bytes > 0 && frame.run.world != WorldKind::real)
         facts.push_back(Message("holds %1", {roundedQuantity(bytes, Dimension::bytes)}));
     if (const std::uint32_t done = frame.replay.nodes()[node.index()].done; done > 0) facts.push_back(Message("%1 done", {done}));
     Message shown;

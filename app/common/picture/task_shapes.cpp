@@ -90,7 +90,9 @@ void drawImages(const ClusterFrame& frame, const CoreUse& use, const Rect& room)
     const auto page = static_cast<std::uint32_t>(columns * std::clamp(std::floor(room.h / pitch), 1.0, 4.0));
     const std::uint32_t all = frame.graph().itemCount(use.task), stride = all > 8 * page ? all / page : 1,
                         count = stride > 1 ? page : all;
-    const auto present = static_cast<std::uint32_t>(std::min(0.999, progressOf(frame, use).value_or(0)) * count);
+    // While a real task runs, its progress is unknown, so none of its images is pale.
+    const double progress = progressOf(frame, use).value_or(frame.run.world == WorldKind::real ? 1 : 0);
+    const auto present = static_cast<std::uint32_t>(std::min(0.999, progress) * count);
     for (std::uint32_t first = std::min(present - present % page, count - std::min(count, page)), i = first;
          i < std::min(count, first + page); ++i) {
         const Rect cell{room.x + pitch * std::fmod(i - first, columns), room.y + pitch * std::floor((i - first) / columns), pitch,

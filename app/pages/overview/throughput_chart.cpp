@@ -93,7 +93,8 @@ void ThroughputChart::paintVector(QPainter& painter, const QRect& target) {
     }
     legend.paint(painter, box.adjusted(0, line + 2, 0, 0));
     PlotFrame frame{.area = box.adjusted(0, 1.7 * line + legend.height(font(), box.width()), -4, -line - 3)};
-    if (peak > 0 && frame.area.isValid()) {
+    if (!times().empty() && frame.area.isValid()) {
+        if (peak == 0) peak = 1;  // nothing is done yet
         const double step = roundTickStep(peak / 3);
         frame.y.high = peak;
         frame.y.roundEnds(step);

@@ -181,6 +181,7 @@ TimeBar ScheduleBars::addStretches(const Bar& bar, const HeldLanes& part, std::v
 
 void ScheduleBars::addAttempt(const Bar& bar, const HeldLanes& part, const TimeScale& range, std::vector<TimeBar>& out) const {
     const TimeBar shown = addStretches(bar, part, out);
+    if (bar.kind == BarKind::running && shown.end == bar.end) out.back().end = std::max(bar.end, now_);
     if (runs_.main()->phases() != nullptr) addPhases(bar, range, out);
 
     constexpr double kSaveWidth = 12;  // pixels

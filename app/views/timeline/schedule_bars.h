@@ -1,6 +1,8 @@
 // The bars in the rows of nodes: one by one, or as cells where they are too many to tell apart.
 #pragma once
 
+#include <utility>
+
 #include "app/views/timeline/run_pair.h"
 
 namespace loom {
@@ -14,6 +16,8 @@ public:
     void cover(TimeLane place, const TimeScale& range, std::span<LaneCell> cells) const;
     [[nodiscard]] std::optional<TimeBar> barAt(TimeLane lane, Time time) const;
     [[nodiscard]] bool isDown(std::uint32_t row, Time time) const;
+    // Running attempts reach at least to this time. Returns whether it has changed.
+    bool growTo(Time now) { return std::exchange(now_, now) != now; }
 
 private:
     TimeBar addStretches(const Bar& bar, const HeldLanes& part, std::vector<TimeBar>& out) const;
@@ -24,6 +28,7 @@ private:
     void addTransfers(std::uint32_t row, const TimeScale& range, std::vector<TimeBar>& out) const;
 
     const RunPair& runs_;
+    Time now_;
 };
 
 }  // namespace loom

@@ -24,6 +24,13 @@ bool hasPathRow(const ViewState& state) {
     return run && run->world == WorldKind::simulated && !run->scenario->system && run->scenario->graph->edgeCount() > 0;
 }
 
+// Time goes on between the records of a real run. Zero for other runs, and once it has ended.
+Time presentOf(const ViewState& state) {
+    const RunPtr& run = state.run();
+    const std::size_t records = run && run->world == WorldKind::real ? run->trace->size() : 0;
+    return records > 0 && (*run->trace)[records - 1].kind != RecordKind::runEnd ? state.horizon() : Time::zero();
+}
+
 }  // namespace
 
 ScheduleCanvas::ScheduleCanvas(ViewState* state, QWidget* parent)
@@ -50,6 +57,9 @@ ScheduleCanvas::ScheduleCanvas(ViewState* state, std::unique_ptr<ScheduleSource>
     connect(state, &ViewState::nextRunGrew, this, [this](const RunPtr& next) { schedule_->readAhead(next, kSlice); });
     connect(state, &ViewState::selectionChanged, this, &ScheduleCanvas::followJob);
     connect(state, &ViewState::cursorChanged, this, &ScheduleCanvas::followJob);
+    connect(state, &ViewState::cursorChanged, this, [this, state] {
+        if (schedule_->growTo(presentOf(*state))) refresh();
+    });
     followRuns();
 }
 
@@ -71,6 +81,7 @@ void ScheduleCanvas::followRuns() {
     setSource(shown != nullptr ? &shown->source() : schedule_.get());
     schedule_->setRuns(shown != nullptr ? nullptr : state()->run(), state()->ghost(), state()->aliases(),
                        hasPathRow(*state()) ? state()->path() : nullptr);
+    schedule_->growTo(presentOf(*state()));
     if (runOfCause_.lock() == state()->run()) schedule_->showCause(cause_);
     for (const auto& rows : featureRows_) rows->followRuns();
     reading_.restart();

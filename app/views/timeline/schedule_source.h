@@ -25,6 +25,8 @@ public:
     void readAhead(const RunPtr& next, std::size_t records) { runs_.readAhead(next, records); }
     // Shows the history of `job` and the reservation that held it. `reasons` may be null. Returns whether the picture changes.
     bool showJob(TaskId job, const TaskReasons* reasons, Time now);
+    // See ScheduleBars::growTo().
+    bool growTo(Time now) { return bars_.growTo(now); }
     // Marks the stretch that explains why the run is worse than another.
     void showCause(const GapCause& cause);
     // Shows the dependencies of the selected task, and makes all tasks but those of the critical path pale where they have the
