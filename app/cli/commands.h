@@ -37,6 +37,9 @@ struct RealOptions {
     Spec network{};  // the options that are parameters of the kernel inference
     bool csv = false;
     std::string keepAs{};
+    std::string command{}, inputs{}, timings{};
+    unsigned sample = 0;  // 0: the usual size
+    bool all = false;     // run every input after the sample
 };
 
 // Runs a command whose options have been parsed, and returns the exit status.

@@ -17,6 +17,7 @@
 #include "app/session/study/input_watch.h"
 #include "app/text/file_filters.h"
 #include "app/text/text.h"
+#include "app/window/command_dialog.h"
 #include "app/window/open_failure.h"
 #include "core/base/ranges.h"
 #include "core/files/runfile/revised_models.h"
@@ -44,6 +45,7 @@ FileOpener::FileOpener(const Navigator& navigator, DocumentSaver& saver, Remembe
     });
     connect(&studio_, &Studio::openFailed, this, &FileOpener::showOpenFailure);
     connect(&studio_, &Studio::ambiguous, this, &FileOpener::askWhatItIs);
+    connect(&studio_.real(), &RealRunner::commandUnconfirmed, this, [this] { CommandDialog::confirmRun(navigator_); });
 }
 
 void FileOpener::askWhatItIs(const QString& path) {
@@ -93,6 +95,8 @@ void FileOpener::openPlatformDialog() {
 }
 
 void FileOpener::showOpenFailure(const QString& path, const Error& error) {
+    if (QFileInfo(path).isDir() && !QDir(path).isEmpty() && error.file == path.toStdString())
+        return (new CommandDialog(navigator_, path, messageText(error.message())))->open();
     if (navigator_.tab() == MainTab::start) return;  // the page says it
     if (studio_.document().empty()) navigator_.showView("start");
     const QString open = studio_.document().empty() ? QString() : studio_.document().title();

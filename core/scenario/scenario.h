@@ -179,6 +179,8 @@ struct RealSpec {
     std::uint32_t workers = 0;  // worker threads; 0 = as many as the scenario's platform has slots, at most the machine's cores
     std::string images;         // folder or list of images, relative to the scenario file; empty = generated
     bool shaped = false;        // transfers are delayed by the modelled network
+    std::string command{};      // of the kernel `command`: a line for the shell
+    std::string inputs{};       // its folder of files, relative to the scenario file
     friend bool operator==(const RealSpec&, const RealSpec&) = default;
 };
 
@@ -324,6 +326,7 @@ struct Scenario {
     std::shared_ptr<const StoredInputs> storedInputs;   // null unless the workflow's inputs lie in that store
     ImportReport report;                                // what the importer did with the workload's file
     double requestShare = 1;                            // of the core-seconds that its tasks asked for, what `requests` leaves
+    bool graphFollowsFile = true;                       // false after withGraph()
     Work work;
     TypedValues features;
     // What a feature has made of its settings, by its type; null if the scenario does not use the feature.
@@ -345,6 +348,8 @@ struct Scenario {
     LOOM_DECLARE_SPECIAL_MEMBERS(Scenario);
 };
 using ScenarioPtr = std::shared_ptr<const Scenario>;
+// A copy for a study, with other tasks than its file states.
+std::shared_ptr<Scenario> withGraph(const Scenario& scenario, TaskGraph graph);
 
 // Name, description and question for readers of the language ("zh", "zh_CN").
 ScenarioWords wordsIn(const ScenarioFile& file, const std::string& language);

@@ -103,6 +103,10 @@ void describeRealSpec(Fields& f, RealSpec& real) {
         .whole(real.workers, 0, kMaxRealWorkers);
     f.key("images", "folder or list of images, relative to the scenario file; absent: generated").text(real.images);
     f.key("shaped", "transfers are delayed by the modelled network").boolean(real.shaped);
+    f.key("command", "what the kernel 'command' runs for each input, once the user has confirmed it")
+        .since(kWithContention)
+        .text(real.command);
+    f.key("inputs", "the folder of its inputs, relative to the scenario file").since(kWithContention).text(real.inputs);
 }
 
 void describeManualSchedule(Fields& f, ManualSchedule& manual) {

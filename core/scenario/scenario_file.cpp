@@ -66,6 +66,7 @@ void forEachPath(ScenarioFile& file, const PathVisitor& visit) {
         if (namesInvariantFile(program)) visit(program.invariants);
     visitSystemPath(file.system, visit);
     if (!file.real.images.empty()) visit(file.real.images);
+    if (!file.real.inputs.empty()) visit(file.real.inputs);
     for (auto& [key, value] : file.real.kernel.arguments)
         if (namesKernelFile(key, value)) visit(value);
     if (const std::string& model = std::as_const(file).of<MeasuredModel>().model; !model.empty() && namesKernelFile("model", model))
@@ -135,5 +136,12 @@ LOOM_DEFINE_SPECIAL_MEMBERS(InlineWorkload);
 bool InlineWorkload::operator==(const InlineWorkload& other) const = default;
 
 LOOM_DEFINE_SPECIAL_MEMBERS(Scenario);
+
+std::shared_ptr<Scenario> withGraph(const Scenario& scenario, TaskGraph graph) {
+    auto changed = std::make_shared<Scenario>(scenario);
+    changed->graph = std::make_shared<const TaskGraph>(std::move(graph));
+    changed->graphFollowsFile = false;
+    return changed;
+}
 
 }  // namespace loom

@@ -39,6 +39,8 @@ Generator layeredGenerator();
 Generator choleskyGenerator();
 Generator montageGenerator();
 Generator imageRecognitionGenerator();
+Generator itemsGenerator();
+inline constexpr const char* kItemKind = "item";  // of its tasks
 Generator broadcastGenerator();
 
 // Gives the format of saved runs to the rows that state none.
@@ -50,6 +52,7 @@ Result<TaskGraph> forkJoinStages(const Params& params, std::int64_t width, std::
 // Largest graph a generator makes; also the range of parameters that count tasks.
 inline constexpr double kMostTasks = 4e6;
 inline constexpr double kMostEdges = 32e6;
+inline constexpr double kMostItems = 4e9;  // tasks number them in 32 bits
 // Refuses a graph beyond them, before memory is taken. Counts are doubles so that products cannot wrap.
 Status withinLimits(double tasks, double edges);
 

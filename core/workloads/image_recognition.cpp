@@ -61,7 +61,7 @@ Generator imageRecognitionGenerator() {
     return {{"image-recognition",
              "An image set in partitions: load each, infer each, gather the results and reduce them",
              "He et al., Deep residual learning for image recognition, CVPR 2016 (ResNet-18)",
-             {integerParam("images", "256", 1, 16e6, "number of images"),
+             {integerParam("images", "256", 1, kMostItems, "number of images"),
               integerParam("partitions", "16", 1, kMostTasks, "partitions the images are split into"),
               workParam("work", "3.64 Gflop", "work to recognise one image, flop"),
               workParam("load-work", "50 Mflop", "work to decode and resize one image, flop"),

@@ -11,7 +11,7 @@ namespace {
 const std::vector<Generator>& generators() {
     static const std::vector<Generator> all = collectItems(coreFeatures(), &CoreFeature::addGenerators,
         {chainGenerator(), forkJoinGenerator(), layeredGenerator(), choleskyGenerator(), montageGenerator(), imageRecognitionGenerator(), savedSince(kWithJobs, {broadcastGenerator()}).front(),
-         randomGraphGenerator(), gaussianGenerator(), fftGenerator()},
+         randomGraphGenerator(), gaussianGenerator(), fftGenerator(), savedSince(kWithContention, {itemsGenerator()}).front()},
         [](const Generator& row) { return row.entry.name; });
     return all;
 }

@@ -334,6 +334,14 @@
         <source>Its mean latency was %1.</source>
         <translation>其平均延迟为 %1。</translation>
     </message>
+    <message>
+        <source>with the times of the sample</source>
+        <translation>使用样本的时间</translation>
+    </message>
+    <message>
+        <source>The formula and the simulation use the times of the sample. A measurement runs the command for every input.</source>
+        <translation>公式和仿真使用样本的时间。测量会对每个输入运行该命令。</translation>
+    </message>
 </context>
 <context>
     <name>AnswersWording</name>
@@ -550,6 +558,10 @@
     <message>
         <source>On the scenario&apos;s cluster, the stated work takes %1.</source>
         <translation>在场景中的集群上，给定的计算量需要 %1。</translation>
+    </message>
+    <message>
+        <source>The formula and the simulation use the times of the earlier sample, and nothing of this run.</source>
+        <translation>公式和仿真使用先前样本的时间，不使用这次运行的任何数据。</translation>
     </message>
 </context>
 <context>
@@ -5491,16 +5503,20 @@
         <translation>用“添加…”可以把另一次运行放在旁边。</translation>
     </message>
     <message>
-        <source>Your schedule is a fixed plan, and does not react as %1 does.</source>
-        <translation>你的调度方案是固定的，不会像 %1 那样随情况调整。</translation>
-    </message>
-    <message>
         <source>%1 ranks first. Of the two that are shown:</source>
         <translation>%1 排名第一。在显示的两个之中：</translation>
     </message>
     <message>
         <source>Rejected: %1 of %2. The others are done after %3.</source>
         <translation>%2 个中有 %1 个被拒绝。其余的在 %3 后完成。</translation>
+    </message>
+    <message>
+        <source>Unlike %1, your schedule is a fixed plan.</source>
+        <translation>与 %1 不同，你的调度是固定的计划。</translation>
+    </message>
+    <message>
+        <source>The job has more images than the scenario, so that it lasts long enough to watch.</source>
+        <translation>此作业的图像比场景中的多，以便有足够的时间观察。</translation>
     </message>
 </context>
 <context>
@@ -9554,6 +9570,18 @@ Click for the other formulas.</source>
         <source>measured times</source>
         <translation>实测的耗时</translation>
     </message>
+    <message>
+        <source>Plan for more inputs</source>
+        <translation>为更多输入做规划</translation>
+    </message>
+    <message>
+        <source>For how many such inputs?</source>
+        <translation>为多少个这样的输入做规划？</translation>
+    </message>
+    <message>
+        <source>Plan for more inputs…</source>
+        <translation>为更多输入做规划…</translation>
+    </message>
 </context>
 <context>
     <name>loom::AnswersPanel</name>
@@ -10476,6 +10504,77 @@ Click for the other formulas.</source>
     <message>
         <source>Select the busiest link</source>
         <translation>选中最繁忙的链路</translation>
+    </message>
+</context>
+<context>
+    <name>loom::CommandDialog</name>
+    <message>
+        <source>one for each core</source>
+        <translation>每个核心一个</translation>
+    </message>
+    <message>
+        <source>automatic</source>
+        <translation>自动</translation>
+    </message>
+    <message>
+        <source>Measure a command on these files</source>
+        <translation>在这些文件上测量一条命令</translation>
+    </message>
+    <message>
+        <source>A folder, or a folder with a pattern such as /*.png</source>
+        <translation>一个文件夹，或带有 /*.png 这类模式的文件夹</translation>
+    </message>
+    <message>
+        <source>Plan</source>
+        <translation>规划</translation>
+    </message>
+    <message>
+        <source>Inputs</source>
+        <translation>输入</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>命令</translation>
+    </message>
+    <message>
+        <source>{} stands for a file. The command runs in %1.</source>
+        <translation>{} 代表一个文件。命令在 %1 中运行。</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>工作者</translation>
+    </message>
+    <message>
+        <source>Sample</source>
+        <translation>样本</translation>
+    </message>
+    <message>
+        <source>The folder itself was not opened</source>
+        <translation>该文件夹本身未能打开</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Measure again</source>
+        <translation>重新测量</translation>
+    </message>
+    <message>
+        <source>Run the sample</source>
+        <translation>运行样本</translation>
+    </message>
+    <message>
+        <source>Run the command?</source>
+        <translation>运行这条命令？</translation>
+    </message>
+    <message>
+        <source>This command really runs, once for each input in %1. It can do all that you can, such as deleting your files.</source>
+        <translation>这条命令会真实运行，对 %1 中的每个输入各运行一次。你能做的它都能做，例如删除你的文件。</translation>
+    </message>
+    <message>
+        <source>Run all inputs</source>
+        <translation>运行全部输入</translation>
     </message>
 </context>
 <context>
@@ -11607,6 +11706,14 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>Variants for a class…</source>
         <translation>为全班生成变式…</translation>
+    </message>
+    <message>
+        <source>Unsaved exercise</source>
+        <translation>未保存的练习</translation>
+    </message>
+    <message>
+        <source>The exercise has changes that are not saved. Save them?</source>
+        <translation>练习有未保存的更改。要保存吗？</translation>
     </message>
 </context>
 <context>
@@ -13970,7 +14077,7 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     </message>
     <message>
         <source>no core busy</source>
-        <translation>没有核在忙</translation>
+        <translation>没有忙碌的核心</translation>
     </message>
 </context>
 <context>
@@ -15716,7 +15823,7 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     </message>
     <message>
         <source>%1 (late or over budget)</source>
-        <translation>%1（超时或超预算）</translation>
+        <translation>%1（超出截止时间或预算）</translation>
     </message>
 </context>
 <context>

@@ -292,6 +292,12 @@
   <translation>%1 台主机的角色是主控或存储，不接任务（第一个：%2）</translation></message>
 <message><source>%1 %plural{image|images}1</source>
   <translation>%1 张图像</translation></message>
+<message><source>%1 %plural{input takes|inputs take}1 about %2 on %3 %plural{worker|workers}3. Expect %4 to %5.</source>
+  <translation>%1 个输入在 %3 个工作者上约需 %2。预计为 %4 到 %5。</translation></message>
+<message><source>%1 %plural{input|inputs}1</source>
+  <translation>%1 个输入</translation></message>
+<message><source>%1 %plural{input|inputs}1 took %2 on %3 %plural{worker|workers}3. The prediction was %4, and the run is %select{outside|within}5 its range of %6 to %7.</source>
+  <translation>%1 个输入在 %3 个工作者上用了 %2。预测为 %4，这次运行%select{不在|在}5其 %6 到 %7 的范围内。</translation></message>
 <message><source>%1 %plural{instance|instances}1</source>
   <translation>%1 个实例</translation></message>
 <message><source>%1 %plural{is|are}2 assumed to start in term %3, because a majority has elected the leader of that term.</source>
@@ -699,7 +705,7 @@
 <message><source>%1 %select{less|more}2 a month</source>
   <translation>每月%select{少|多}2花 %1</translation></message>
 <message><source>%1 %select{mostly |}3%select{|long |short |wide }2jobs</source>
-  <translation>%1 个%select{大多为|}3%select{|长|短|宽}2作业%select{的作业|}3</translation></message>
+  <translation>%1 个%select{作业（多为|}3%select{|长|短|宽}2作业%select{）|}3</translation></message>
 <message><source>%1 %select{workers|instances}2 in '%3'</source>
   <translation>“%3”中 %1 个%select{工作进程|实例}2</translation></message>
 <message><source>%1 '%2' %plural{node|nodes}1</source>
@@ -739,7 +745,7 @@
 <message><source>%1 (could not meet its deadline)</source>
   <translation>%1（无法在截止时间前完成）</translation></message>
 <message><source>%1 (in %2 % of its runs)</source>
-  <translation>%1（在其 %2 % 的运行中）</translation></message>
+  <translation>%1（在 %2% 的运行中）</translation></message>
 <message><source>%1 (its device left)</source>
   <translation>%1（所在设备已离开）</translation></message>
 <message><source>%1 (log scale)</source>
@@ -1057,7 +1063,7 @@
 <message><source>%1 in place of today's %2</source>
   <translation>%1，替换现有的 %2 个</translation></message>
 <message><source>%1 in the steady state</source>
-  <translation>稳态下的%1</translation></message>
+  <translation>稳态下的 %1</translation></message>
 <message><source>%1 in the tasks</source>
   <translation>任务之内 %1</translation></message>
 <message><source>%1 in transit</source>
@@ -1291,7 +1297,7 @@
 <message><source>%1 must be the folder or the Hugging Face name of a checkpoint with %2 weights.</source>
   <translation>%1 必须是权重为 %2 的检查点所在的文件夹或其 Hugging Face 名称。</translation></message>
 <message><source>%1 must come before %2, because %3.</source>
-  <translation>%1 必须排在 %2 之前，因为%3。</translation></message>
+  <translation>%1 必须排在 %2 之前，因为 %3。</translation></message>
 <message><source>%1 must stay in %2%select{| and needs an enclave}3 (privacy.rules[%4])</source>
   <translation>%1 必须留在 %2%select{|，并且需要飞地}3（privacy.rules[%4]）</translation></message>
 <message><source>%1 must stay in %2, but starts on node '%3'; add that node to 'regions'</source>
@@ -1388,6 +1394,8 @@
   <translation>导致这一结果的消息和故障共 %2 项，以下是其中 %1 项：</translation></message>
 <message><source>%1 of the %2 pods</source>
   <translation>%2 个 Pod 中的 %1 个</translation></message>
+<message><source>%1 of the %2 sampled inputs failed. The prediction expects that share of all inputs to fail.</source>
+  <translation>样本的 %2 个输入中有 %1 个失败。预测假定全部输入中有同样比例的输入失败。</translation></message>
 <message><source>%1 of the %select{work|path}2</source>
   <translation>占%select{计算量|路径}2 %1</translation></message>
 <message><source>%1 of the answers %plural{is|are}1 model-labelled.</source>
@@ -1416,10 +1424,14 @@
   <translation>%1 个已关闭或正在启动</translation></message>
 <message><source>%1 on %2</source><comment>player</comment>
   <translation>%1 在 %2 上</translation></message>
+<message><source>%1 on %2 %plural{core|cores}2</source>
+  <translation>%1（%2 个核心）</translation></message>
 <message><source>%1 or %2</source>
   <translation>%1 或 %2</translation></message>
 <message><source>%1 or the end of the line</source>
   <translation>%1 或行尾</translation></message>
+<message><source>%1 other %plural{file is|files are}1 left out, such as %2.</source>
+  <translation>另有 %1 个文件未被使用，例如 %2。</translation></message>
 <message><source>%1 other kinds</source>
   <translation>其他 %1 个类别</translation></message>
 <message><source>%1 others</source>
@@ -1478,18 +1490,18 @@
   <translation>%2 最多同时运行 %1 个作业</translation></message>
 <message><source>%1 running and %2 waiting</source>
   <translation>%1 个运行中、%2 个等待中</translation></message>
-<message><source>%1 runs %2: %3 million parameters, %select{%5 classes, whose scores get softmax|%5 classes, whose scores are probabilities|no classifier, so it is only timed}4.</source>
-  <translation>%1 运行 %2：%3 百万个参数，%select{%5 个类别，得分经过 softmax|%5 个类别，得分即概率|不是分类器，因此只计时}4。</translation></message>
+<message><source>%1 runs %2: %3 million parameters, %select{%5 classes, whose scores get softmax|%5 classes, whose scores are probabilities|no classifier, so it is only timed|%5 classes, whose scores get a sigmoid}4.</source>
+  <translation>%1 运行 %2：%3 百万个参数，%select{%5 个类别，得分经过 softmax|%5 个类别，得分即概率|不是分类器，因此只计时|%5 个类别，得分经过 sigmoid}4。</translation></message>
 <message><source>%1 runs %2; %3</source>
   <translation>%1 运行的是 %2；%3</translation></message>
 <message><source>%1 runs again, on %2</source><comment>player</comment>
   <translation>%1 在 %2 上重新运行</translation></message>
 <message><source>%1 runs in the placement group '%2', and so can have no `on` or `strategy`</source>
   <translation>%1 在放置组 '%2' 中运行，所以不能有 `on` 或 `strategy`</translation></message>
+<message><source>%1 runs on %2 from %3</source>
+  <translation>%1 从 %3 起在 %2 上运行</translation></message>
 <message><source>%1 runs on %2 from %3 s to %4 s.</source>
   <translation>%1 从 %3 s 到 %4 s 在 %2 上运行。</translation></message>
-<message><source>%1 runs on %2 from %3, as soon as its inputs and a core are there.</source>
-  <translation>%1 从 %3 起在 %2 上运行，此时其输入和核心刚好就绪。</translation></message>
 <message><source>%1 runs on the slower node %3, taking %4</source>
   <translation>%1 在较慢的节点 %3 上运行，用时 %4</translation></message>
 <message><source>%1 s</source>
@@ -1700,6 +1712,8 @@
   <translation>%1 %select{在等待工作进程|在等待其 actor，该 actor 正忙或尚未启动}2</translation></message>
 <message><source>%1%select{, and no executor takes its tasks|, and no executor is left}2</source>
   <translation>%1%select{，且没有执行器接收它的任务|，且已没有执行器}2</translation></message>
+<message><source>%1%select{, its earliest start|; a failure moves others}2.</source>
+  <translation>%1%select{，这是它最早的开始时间|；故障使其他任务改变了位置}2。</translation></message>
 <message><source>%1%select{; then the run fails|; then it is dropped}2</source>
   <translation>%1%select{；之后运行失败|；之后丢弃该任务}2</translation></message>
 <message><source>%1%select{| (now)}2</source>
@@ -3086,6 +3100,8 @@
   <translation>，</translation></message>
 <message><source>, %1 % right, %2 wrong</source>
   <translation>，%1% 正确，%2 张错误</translation></message>
+<message><source>, %1 failed</source>
+  <translation>，%1 个失败</translation></message>
 <message><source>, %1 not needed</source>
   <translation>，%1 个无需运行</translation></message>
 <message><source>, %1 of %2 experts</source>
@@ -3536,6 +3552,8 @@
   <translation>圆弧表示节点下一个定时器的剩余时间。</translation></message>
 <message><source>An earlier version gave the kept answer: %1</source>
   <translation>保留的答案由较早的版本给出：%1</translation></message>
+<message><source>An input takes %1 on average, with a standard deviation of %2, and the longest of the sample took %3.</source>
+  <translation>一个输入平均需要 %1，标准差为 %2，样本中最长的用了 %3。</translation></message>
 <message><source>An offer without a lifetime is assumed to last %1.</source>
   <translation>未写使用年限的报价假定可用 %1。</translation></message>
 <message><source>An owner on %node evicts half of its lineage: it has %1, above %2.</source>
@@ -3578,6 +3596,8 @@
   <translation>假设：日志是在这 %1 个节点上记录的。</translation></message>
 <message><source>Assumed: the names of the folders are the numbers of the classes.</source>
   <translation>假设：文件夹的名称就是类别的编号。</translation></message>
+<message><source>Assumed: the numbers of the output '%1' are scores of classes. If they are not, the labels mean nothing, but the times hold.</source>
+  <translation>假定：输出“%1”中的数是各类别的得分。如果不是，标签没有意义，但时间仍然有效。</translation></message>
 <message><source>Assumed: the partitions follow the size of the cluster (stages: %1). 'partitions=fixed' keeps their number.</source>
   <translation>假设：分区数随集群规模变化（%1 个阶段）。用 'partitions=fixed' 可保持分区数不变。</translation></message>
 <message><source>Assumed: work and shuffles grow in proportion to the input, and nothing spills.</source>
@@ -3741,7 +3761,7 @@
 <message><source>Autoscaling</source>
   <translation>自动伸缩</translation></message>
 <message><source>Averages of the %1 over %2 %plural{seed|seeds, with 95 % confidence intervals}2; %select{less|more}3 is better.%select{| The value of a seed is its mean over %4.}5</source>
-  <translation>%1 在 %2 个种子上的平均值（多个种子时附 95 % 置信区间）；%select{越小|越大}3越好。%select{|每个种子的值是它在 %4 上的平均值。}5</translation></message>
+  <translation>%1 在 %2 个种子上的平均值（多个种子时附 95% 置信区间）；%select{越小|越大}3越好。%select{|每个种子的值是它在 %4 上的平均值。}5</translation></message>
 <message><source>B / T</source>
   <translation>B / T</translation></message>
 <message><source>B s / T</source>
@@ -3768,6 +3788,8 @@
   <translation>均衡器</translation></message>
 <message><source>Balancer %1</source>
   <translation>均衡器改为 %1</translation></message>
+<message><source>Ballot %1 is accepted only by %2.</source>
+  <translation>提案编号 %1 只被 %2 接受。</translation></message>
 <message><source>Bandwidth</source>
   <translation>带宽</translation></message>
 <message><source>Bars narrower than a pixel are merged; zoom in to see each.</source><comment>player</comment>
@@ -4340,6 +4362,8 @@
   <translation>它被优先级更高的 %1 抢占，重新排队。</translation></message>
 <message><source>It met the goals in %1 of %2 runs (95 % interval %3 to %4), and %5 were asked for.</source>
   <translation>运行 %2 次，%1 次满足目标（95% 区间 %3 至 %4），而要求是 %5。</translation></message>
+<message><source>It mostly waits, so one computer may do with more workers; measure that with more of them.</source>
+  <translation>它大部分时间在等待，因此一台计算机也许能运行更多工作者；请用更多工作者再测量一次。</translation></message>
 <message><source>It must end after it begins.</source>
   <translation>结束时刻必须晚于起始时刻。</translation></message>
 <message><source>It needs %1 of them on one node.</source>
@@ -4408,6 +4432,8 @@
   <translation>没有其他人回答、因而没有标注的题目：%1 道。</translation></message>
 <message><source>Iteration</source>
   <translation>迭代</translation></message>
+<message><source>Its config.json says that an image may have several labels; only the likeliest is shown.</source>
+  <translation>其 config.json 表明一张图像可以有多个标签；这里只显示概率最高的一个。</translation></message>
 <message><source>Its data moves for %1.</source>
   <translation>它的数据传输了 %1。</translation></message>
 <message><source>Its faults:</source>
@@ -4660,6 +4686,8 @@
   <translation>增加人手也不够快：最慢的回答和被放弃的题目决定了结束时间。缩短租约或减小批量也许有用。</translation></message>
 <message><source>More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.</source>
   <translation>增加运行次数%hint{（--runs）}可以缩小区间；更大的规模更稳妥。</translation></message>
+<message><source>More than %1 %plural{worker|workers}1 on one node may slow each other, which was not measured.</source>
+  <translation>一个节点上超过 %1 个工作者可能会相互拖慢，这一点没有测量过。</translation></message>
 <message><source>More users were not tried, because they would wait for a place in a batch.</source>
   <translation>未尝试更多用户，因为他们需要等待批次中的空位。</translation></message>
 <message><source>Most is lost in %1.</source>
@@ -4734,6 +4762,8 @@
   <translation>未给出目标，因此假设目标为“%1”。</translation></message>
 <message><source>No ground truth is given, so accuracies are estimates. The three methods differ on %1 of %2 %plural{item|items}2.</source>
   <translation>没有给出真值，正确率是估计值。三种方法在 %2 道题中的 %1 道上不一致。</translation></message>
+<message><source>No input succeeded a second time, so the time on fewer workers is not known.</source>
+  <translation>没有输入第二次运行成功，因此不知道工作者更少时的时间。</translation></message>
 <message><source>No item has two answers, so workers cannot be compared.</source>
   <translation>没有一道题有两个回答，无法比较标注员。</translation></message>
 <message><source>No job waits on this cluster%hint{; fewer --nodes or --assume demand=2 give the schedulers a queue}.</source>
@@ -4851,7 +4881,7 @@
 <message><source>Nodes with %1</source><comment>plan</comment>
   <translation>采用 %1 的节点</translation></message>
 <message><source>None keeps the deadline and the budget in any case, so none is best.</source>
-  <translation>在任何用例中都没有调度器满足截止时间和预算，因此没有最佳者。</translation></message>
+  <translation>在任何算例中都没有调度器满足截止时间和预算，因此没有最佳者。</translation></message>
 <message><source>None keeps the deadline and the budget, so none is best. In %1, %2 has %3 and %4 has %5.</source>
   <translation>都未能满足截止时间和预算，因此没有最佳者。在 %1 上，%2 为 %3，%4 为 %5。</translation></message>
 <message><source>None of the sizes that were asked for was found to be enough.</source>
@@ -4890,24 +4920,28 @@
   <translation>%1 道%select{题中|有真值的题中|题的真值是模型标注的}2，Dawid–Skene 答对 %3 道，多数投票答对 %4 道。</translation></message>
 <message><source>Of %2 steps in the tasks' histories, %1 are included.</source>
   <translation>任务的经过共有 %2 步，本页包含 %1 步。</translation></message>
+<message><source>Of the reading, %1 is waiting for the disk, which plans leave out.</source>
+  <translation>读取时间中有 %1 在等待磁盘，规划不计入这部分。</translation></message>
 <message><source>Of the sizes that were asked for, %1 is the least that is enough.</source>
   <translation>在所问的规模中，%1 是足够的最小规模。</translation></message>
 <message><source>Of them %1 %plural{is|are}1 model-labelled.</source>
   <translation>其中 %1 道为模型标注。</translation></message>
 <message><source>Offloading</source>
   <translation>计算卸载</translation></message>
+<message><source>On %1 workers an input takes %2 times as long as on one.</source>
+  <translation>使用 %1 个工作者时，一个输入的用时是使用一个工作者时的 %2 倍。</translation></message>
 <message><source>On %1, the mean time from a task's arrival to its end is %2; the load is %3.</source>
   <translation>在 %1 上，任务从到达到结束平均需要 %2；负载中%3。</translation></message>
 <message><source>On %1, the run takes %2; its critical path limits it, %3.</source>
   <translation>在 %1 上，运行需要 %2；瓶颈是关键路径，其中%3。</translation></message>
 <message><source>On %1, the run takes %2; its schedule limits it, as another takes %3.</source>
-  <translation>在 %1 上，运行需要 %2；瓶颈是调度，另一种调度只需 %3。</translation></message>
+  <translation>在 %1 上，运行需要 %2；瓶颈是调度方案，另一种方案只需 %3。</translation></message>
 <message><source>On %1, the run takes %2; the load limits it, %3.</source>
   <translation>在 %1 上，运行需要 %2；瓶颈是负载，其中%3。</translation></message>
 <message><source>On %1, the run takes %2; time outside the tasks limits it, and the tasks on its critical path are %3.</source>
-  <translation>在 %1 上，运行需要 %2；瓶颈是任务之外的时间，关键路径上的任务%3。</translation></message>
+  <translation>在 %1 上，运行需要 %2；瓶颈是任务之外的时间，关键路径上的任务中%3。</translation></message>
 <message><source>On %1, the run takes %2; waiting for data limits it, and the tasks on its critical path are %3.</source>
-  <translation>在 %1 上，运行需要 %2；瓶颈是等待数据，关键路径上的任务%3。</translation></message>
+  <translation>在 %1 上，运行需要 %2；瓶颈是等待数据，关键路径上的任务中%3。</translation></message>
 <message><source>On %1, the simulated mean wait is %2 and the p95 wait %3.</source>
   <translation>在 %1 上，仿真的平均等待为 %2，p95 等待为 %3。</translation></message>
 <message><source>On average, %1 requests are then in progress%hint{; --concurrency asks for the most users}.</source>
@@ -5101,7 +5135,7 @@
 <message><source>Ranks</source>
   <translation>进程</translation></message>
 <message><source>Ratios of %1 to %2, as geometric means over %3 %plural{seed|seeds, with 95 % confidence intervals}3; %select{less|more}4 is better.</source>
-  <translation>%1 相对于 %2 的比值，取 %3 个种子上的几何平均（多个种子时附 95 % 置信区间）；%select{越小|越大}4越好。</translation></message>
+  <translation>%1 相对于 %2 的比值，取 %3 个种子上的几何平均（多个种子时附 95% 置信区间）；%select{越小|越大}4越好。</translation></message>
 <message><source>RayTaskError: %1 raised an exception</source>
   <translation>RayTaskError：%1 抛出了异常</translation></message>
 <message><source>Raykar-Yu</source>
@@ -5454,6 +5488,8 @@
   <translation>每个副本的启动命令：%1</translation></message>
 <message><source>Start the longest %select{chains|tasks}1 first%select{ (%2)|}3</source>
   <translation>先启动最长的%select{任务链|任务}1%select{（%2）|}3</translation></message>
+<message><source>Starting the command from Clusterloom adds some milliseconds to each input. Such a short command may be notably faster under xargs.</source>
+  <translation>从 Clusterloom 启动命令会使每个输入多用几毫秒。这样短的命令在 xargs 下可能明显更快。</translation></message>
 <message><source>State</source><comment>player</comment>
   <translation>状态</translation></message>
 <message><source>States of the processes</source>
@@ -5620,6 +5656,8 @@
   <translation>%4 个进程上 %3 的 %1 采用 %2：这是 %5 对不小于 %6 且小于 %7 的数据的选择。</translation></message>
 <message><source>The %1 workers are ranks of </source>
   <translation>%1 个工作进程都是 MPI 进程，所用的库为 </translation></message>
+<message><source>The %1 workers do not slow each other.</source>
+  <translation>这 %1 个工作者不会相互拖慢。</translation></message>
 <message><source>The %2 single transfers are left out.</source>
   <translation>未包含 %2 次传输的明细。</translation></message>
 <message><source>The GCS declares %node dead: its %1 worker processes and %2 in its store are gone.</source>
@@ -5704,16 +5742,20 @@
   <translation>最终的时钟：%1。</translation></message>
 <message><source>The combiner of %task leaves %1 of %2.</source>
   <translation>%task 的合并器把 %2 缩减为 %1。</translation></message>
+<message><source>The command really runs: once for each of %1 of the %2 inputs, on %3 %plural{worker|workers}3.</source>
+  <translation>命令会真实运行：在 %3 个工作者上，对 %2 个输入中的 %1 个各运行一次。</translation></message>
 <message><source>The command serves only text, because pictures need --max-num-batched-tokens of at least %1.</source>
   <translation>此命令只处理文本，因为图片要求 --max-num-batched-tokens 至少为 %1。</translation></message>
+<message><source>The computer was busy: other programs took %1 of its cores, so the times may be too long.</source>
+  <translation>计算机当时正忙：其他程序占用了 %1 个核心，因此时间可能偏长。</translation></message>
 <message><source>The configuration %1 with the least %4 gets %2: %3.</source>
   <translation>满足目标（%1）且 %4 最小的配置，%2：%3。</translation></message>
 <message><source>The constants are fitted to the first %1 of %2 requests. Judged on the others, a step's time is uncertain by %3.</source>
   <translation>常数按 %2 个请求中的前 %1 个拟合。用其余请求检验，每步耗时的不确定度为 %3。</translation></message>
 <message><source>The context is limited from %1 to %2 tokens, because vLLM starts only if one request of that length fits, and a replica has room for about %3.</source>
   <translation>上下文长度从 %1 限制为 %2 个词元，因为 vLLM 只有在容纳得下一个该长度的请求时才能启动，而一个副本约能容纳 %3 个。</translation></message>
-<message><source>The cores of this plan are taken to be %1 times as fast as the measured ones, also in decoding; nothing was measured on them.</source>
-  <translation>本规划假设核心的速度是实测核心的 %1 倍，解码也一样；没有在这种核心上做过测量。</translation></message>
+<message><source>The cores of this plan are taken to be %1 times as fast as the measured ones, in all that an item does; nothing was measured on them.</source>
+  <translation>本规划假定核心在数据项的所有工作上都是所测核心的 %1 倍速；没有在这些核心上做过测量。</translation></message>
 <message><source>The costs are those of the new nodes alone. They are paid from the first month on, and rents for 730 hours a month.</source>
   <translation>成本只含新节点，从第一个月起支付，租金按每月 730 小时计。</translation></message>
 <message><source>The critical path computed for %1 and waited for %2.</source>
@@ -5842,12 +5884,16 @@
   <translation>图像由种子生成，没有特定内容。</translation></message>
 <message><source>The images are the %1 %plural{file of|files of}1 %2.</source>
   <translation>图像是 %2 中的 %1 个文件。</translation></message>
+<message><source>The inputs came from the disk, whose speed varies, so the range is wide.</source>
+  <translation>输入来自磁盘，而磁盘速度会变化，因此范围较宽。</translation></message>
 <message><source>The instance on %node is drained, and shuts down.</source>
   <translation>%node 上的实例已排空，随即关闭。</translation></message>
 <message><source>The job ends at %1 instead of %2.</source><comment>player</comment>
   <translation>作业在 %1 完成，而不是 %2。</translation></message>
 <message><source>The job goes on with %1 of its %2 ranks.</source>
   <translation>作业用 %2 个进程中的 %1 个继续运行。</translation></message>
+<message><source>The job has %1 %plural{item|items}3, and a node has %2 %plural{core|cores}2.</source>
+  <translation>该作业有 %1 个数据项，每个节点有 %2 个核心。</translation></message>
 <message><source>The job has caught up: no event waits at its sources.</source>
   <translation>作业已追平：数据源处没有事件在等待。</translation></message>
 <message><source>The job is back at superstep %1, %2 after the failure was noticed.</source>
@@ -5903,11 +5949,11 @@
 <message><source>The limit is the number of nodes: with %1%2</source>
   <translation>瓶颈是节点数：增加到 %1 个 %2</translation></message>
 <message><source>The limit is the time before the first task, which alone uses up the deadline: %1.</source>
-  <translation>瓶颈是第一个任务开始之前的时间，仅这段时间就已用完期限：%1。</translation></message>
+  <translation>瓶颈是第一个任务开始之前的时间，仅这段时间就已用到截止时间：%1。</translation></message>
 <message><source>The limit of %1 is that of the scenario's seed. Other seeds draw other tasks, and some end sooner.</source>
-  <translation>%1 这一限制对应场景自身的种子。其他种子会抽到不同的任务，有些运行结束得更早。</translation></message>
+  <translation>%1 这一限制对应场景自身的种子。其他种子会随机生成不同的任务，有些运行结束得更早。</translation></message>
 <message><source>The limit on the monthly cost is for all nodes, including today's.</source>
-  <translation>每月成本的上限针对所有节点，包括现有节点。</translation></message>
+  <translation>每月费用的上限针对所有节点，包括现有节点。</translation></message>
 <message><source>The limit that held jobs longest is %1.</source>
   <translation>使作业等待最久的限额是 %1。</translation></message>
 <message><source>The limits on users and queues hold the jobs back: without them%1</source>
@@ -5970,6 +6016,8 @@
   <translation>主控进程随 %node 丢失，这是它第 %1 次也是最后一次启动：作业终止。</translation></message>
 <message><source>The master is lost with %node. Attempt %1 of at most %2 begins in %3, and keeps what is done.</source>
   <translation>主控进程随 %node 丢失。%3 后第 %1 次启动（上限 %2 次），已完成的任务保留。</translation></message>
+<message><source>The mean and the deviation are those of Ultralytics, whose metadata the model has.</source>
+  <translation>模型带有 Ultralytics 的元数据，因此采用其均值和标准差。</translation></message>
 <message><source>The mean load alone would need only %1 %plural{replica|replicas}1; the others keep the latency low, above all in bursts.</source>
   <translation>只看平均负载，%1 个副本就够了；其余副本用来压低延迟，尤其是在请求突发时。</translation></message>
 <message><source>The mean turnaround time is %1 s, and the mean waiting time %2 s.</source>
@@ -6208,6 +6256,10 @@
   <translation>两次运行不同，是因为 %1。</translation></message>
 <message><source>The runs tell little about more than %1.</source>
   <translation>这些运行难以说明超过 %1 时的情况。</translation></message>
+<message><source>The sample of %1 is too small to be sure of the mean within 10 %. Take about %2 inputs%hint{, with --sample %2}.</source>
+  <translation>%1 个输入的样本太小，无法把均值确定在 10% 以内。请取约 %2 个输入%hint{，即使用 --sample %2}。</translation></message>
+<message><source>The sample shows no dependence of the time on the input's size.</source>
+  <translation>样本没有显示时间与输入大小有关。</translation></message>
 <message><source>The scaled speed-up is %1 − %2 × (%1 − 1) = %3.</source>
   <translation>扩展加速比为 %1 − %2 × (%1 − 1) = %3。</translation></message>
 <message><source>The scenario checks neither clients nor invariants, so only errors could be found.</source>
@@ -6236,12 +6288,16 @@
   <translation>%2 个任务中，%1 个附有调度器的决策。</translation></message>
 <message><source>The search followed the scenario's aims.</source>
   <translation>搜索按场景的定向故障序列进行。</translation></message>
+<message><source>The search varied only the seed; the faults are the scenario's own.</source>
+  <translation>搜索只改变了种子；这些故障是场景自带的。</translation></message>
 <message><source>The search varied the seed and added no faults.</source>
   <translation>搜索改变了种子，没有注入故障。</translation></message>
 <message><source>The search varied the seed and added these kinds of fault: %1.</source>
   <translation>搜索改变了种子，并注入了以下类别的故障：%1。</translation></message>
 <message><source>The search was interrupted before it found a fleet that keeps %1.</source>
   <translation>搜索在找到可使 %1 的配置之前就被中断了。</translation></message>
+<message><source>The second runs took only %1 of the time of the first. They may have skipped work, so the time on fewer workers is not known.</source>
+  <translation>第二次运行只用了第一次的 %1 的时间。它们可能跳过了工作，因此不知道工作者更少时的时间。</translation></message>
 <message><source>The sentence is too long.</source>
   <translation>句子太长了。</translation></message>
 <message><source>The serial fraction is (%1 / %2 − 1 / %3) / (1 − 1 / %3) = %4 %.</source>
@@ -6336,16 +6392,20 @@
   <translation>线程 T0、T1、T2 运行一个 OpenMP 并行循环。在 static 下，它们依次各得到大小相同的一块。在 guided 下，每块包含剩余迭代的三分之一，向上取整。有多个线程空闲时，编号最小的取走下一块，取块不花时间。</translation></message>
 <message><source>The time before the first task counts, too: %1.</source>
   <translation>第一个任务开始之前的时间也计算在内：%1。</translation></message>
+<message><source>The time grows by %1 with each MB of the input.</source>
+  <translation>输入每增加 1 MB，时间增加 %1。</translation></message>
 <message><source>The time is %1 × (%2 + (1 − %2) / %3) = %4 s, the speed-up %1 / %4 = %5, and the efficiency %5 / %3 = %6.</source>
   <translation>时间为 %1 × (%2 + (1 − %2) / %3) = %4 s，加速比为 %1 / %4 = %5，效率为 %5 / %3 = %6。</translation></message>
 <message><source>The time to repair has no effect, because no node fails at random.</source>
   <translation>修复时间没有影响，因为没有节点会随机故障。</translation></message>
-<message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads. Ten test models ran 2 to 7 % slower than predicted.</source>
-  <translation>耗时来自 %1 处理 %2 张图像的实测，所用计算机为 %3。一个 %4 的核心代表它的一个线程。十个测试模型的实际运行比预测慢 2% 到 7%。</translation></message>
+<message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads.</source>
+  <translation>时间是 %1 处理 %2 张图像的时间，在 %3 上测得。一个 %4 的核心代表它的一个线程。</translation></message>
 <message><source>The times below are simulated%hint{; 'clusterloom plan' starts from the recorded waits}.</source>
   <translation>下面的时间来自仿真%hint{；“clusterloom plan”以记录的等待为起点}。</translation></message>
 <message><source>The times between failures are %1.</source>
   <translation>故障间隔服从 %1。</translation></message>
+<message><source>The times come from %1 %plural{input|inputs}1, measured on %2%select{|, which was busy}3. Their mean may be off by %4 %.</source>
+  <translation>时间来自 %1 个输入，在 %2 上测得%select{|，当时该计算机正忙}3。其均值可能有 %4% 的偏差。</translation></message>
 <message><source>The transaction is not atomic.</source>
   <translation>该事务不满足原子性。</translation></message>
 <message><source>The true run times are known %select{only to|to all but}1 %2.</source>
@@ -6372,6 +6432,8 @@
   <translation>他们的 %1 个回答花了 %2%hint{，每个回答 %3，平台费率 %4%}。</translation></message>
 <message><source>Their cost in money needs the key 'prices'.</source>
   <translation>计算规则带来的费用需要键“prices”。</translation></message>
+<message><source>Then it runs a second time for %1 of these, on one worker.</source>
+  <translation>然后在一个工作者上，对其中 %1 个再运行一次。</translation></message>
 <message><source>There are %1 items, so images are used more than once.</source>
   <translation>共有 %1 个条目，所以图像会重复使用。</translation></message>
 <message><source>There are only %1 of them.</source>
@@ -6432,6 +6494,10 @@
   <translation>这个集群没有区域或可用区；平台 wan 有多个区域。</translation></message>
 <message><source>This cluster lacks what %1 of the %2 stated failures name, so they are left out.</source>
   <translation>所给的 %2 个故障中，有 %1 个涉及此集群所没有的对象，已略去。</translation></message>
+<message><source>This computer is classifying %1 %plural{image|images}2…</source>
+  <translation>本机正在对 %1 %plural{张图像|张图像}2分类…</translation></message>
+<message><source>This computer is running %1 %plural{task|tasks}2…</source>
+  <translation>本机正在运行 %1 %plural{个任务|个任务}2…</translation></message>
 <message><source>This is the best that was tried.</source>
   <translation>这是试过的最好配置。</translation></message>
 <message><source>This is the error that remains after the fit to your benchmark.</source>
@@ -6702,6 +6768,8 @@
   <translation>哪些步骤变慢了</translation></message>
 <message><source>Which value does each proposer send in its accept?</source>
   <translation>每个提议者在 accept 中发送哪个值？</translation></message>
+<message><source>While it runs, it keeps %1 of a core busy and needs at most %2 of memory.</source>
+  <translation>运行期间，它占用一个核心的 %1，最多需要 %2 内存。</translation></message>
 <message><source>Who kept whom waiting</source>
   <translation>谁让谁等待</translation></message>
 <message><source>Who pays: the whole bill, idle nodes included, is divided by the price of the cores and devices that each held.</source>
@@ -6837,7 +6905,7 @@
 <message><source>Your schedule lacks %1 %plural{task, which is|tasks, which are}1 placed last.</source>
   <translation>你的调度方案缺少 %1 个任务，它们最后才被安排。</translation></message>
 <message><source>Your schedule, which was made for other tasks, %select{gains nothing|gains %2|costs %2}1</source>
-  <translation>你的调度是为另一组任务制定的，现在%select{没有带来改善|改善了 %2|多用了 %2}1</translation></message>
+  <translation>你的调度方案是为另一组任务制定的，现在%select{没有带来改善|改善了 %2|多用了 %2}1</translation></message>
 <message><source>ZeRO stage</source>
   <translation>ZeRO 阶段</translation></message>
 <message><source>ZeRO stage</source><comment>megatron</comment>
@@ -7362,6 +7430,8 @@
   <translation>引号没有闭合</translation></message>
 <message><source>a quote in the command is not closed</source>
   <translation>命令中有引号没有闭合</translation></message>
+<message><source>a quote of the command is not closed</source>
+  <translation>命令中有未闭合的引号</translation></message>
 <message><source>a range has no value; put it into a function such as rate() or avg_over_time()</source>
   <translation>范围没有值；请把它放进 rate() 或 avg_over_time() 等函数中</translation></message>
 <message><source>a range such as x[5m]</source>
@@ -7474,6 +7544,8 @@
   <translation>节点这么多时，分散宽度 %1 产生的副本集太多</translation></message>
 <message><source>a scenario or a run must be named first, as in 'photos, platform.nodes = 5'</source>
   <translation>必须先写出场景或运行的名称，如 'photos, platform.nodes = 5'</translation></message>
+<message><source>a scenario's command runs only when you confirm it%hint{, by giving it to 'clusterloom real' with --command}</source>
+  <translation>场景中的命令只有经你确认才会运行%hint{，即用 --command 把它交给 'clusterloom real'}</translation></message>
 <message><source>a scheduler cannot name the nodes of a task's parts where inputs are fetched ahead</source>
   <translation>提前获取输入时，调度器不能指定任务各份所在的节点</translation></message>
 <message><source>a scheduler in Python takes part only in whole simulations; write it in Lua for this</source>
@@ -8217,7 +8289,7 @@
 <message><source>assessment</source>
   <translation>评估</translation></message>
 <message><source>assumed: %1 %plural{instance|instances}1, as if each worker had a core; 'instances' changes that</source>
-  <translation>假定：%1 个实例，按每个工作进程各有一个核计算；可用 'instances' 更改</translation></message>
+  <translation>假定：%1 个实例，按每个工作进程各有一个核心计算；可用 'instances' 更改</translation></message>
 <message><source>assumed: %1 requests arrive a second; 'rate' changes that</source>
   <translation>假定：每秒到达 %1 个请求；可用 'rate' 更改</translation></message>
 <message><source>assumed: a request takes %1; 'time' changes that</source>
@@ -8231,7 +8303,7 @@
 <message><source>assumed: the spike lasts %1, which is a quarter of 'duration'</source>
   <translation>假定：高峰持续 %1，即 'duration' 的四分之一</translation></message>
 <message><source>assumed: the steps of '%1' only wait, so the bill counts all cores as idle; 'computes' changes that</source>
-  <translation>假定：“%1”的步骤只是等待，因此账单把所有核都算作空闲；可用 'computes' 更改</translation></message>
+  <translation>假定：“%1”的步骤只是等待，因此账单把所有核心都算作空闲；可用 'computes' 更改</translation></message>
 <message><source>assumed: times vary exponentially; state 'spread', or 'p50' and 'p99'</source>
   <translation>假定：时间服从指数分布；可给出 'spread'，或 'p50' 和 'p99'</translation></message>
 <message><source>assumes that messages take no time and that past heartbeats were regular</source>
@@ -8879,7 +8951,7 @@
 <message><source>core time after timeouts</source>
   <translation>超时之后消耗的核心时间</translation></message>
 <message><source>core time of the first tier</source>
-  <translation>第一层的核时</translation></message>
+  <translation>第一层的核心时间</translation></message>
 <message><source>cores</source><comment>slider</comment>
   <translation>核数</translation></message>
 <message><source>cores asked for / core</source>
@@ -9372,6 +9444,8 @@
   <translation>事件/s</translation></message>
 <message><source>every %1</source>
   <translation>每隔 %1</translation></message>
+<message><source>every input of the sample failed; for %1, %2</source>
+  <translation>样本中的每个输入都失败了；对于 %1，%2</translation></message>
 <message><source>every level of a fat tree has 1 to %1 members and cables</source>
   <translation>胖树每一层的成员数和链路数都必须在 1 到 %1 之间</translation></message>
 <message><source>every node of '%1' is in an earlier pool, is needed by the system throughout, is the storage node, hosts a scheduler or holds checkpoints or stored data</source>
@@ -9404,6 +9478,8 @@
   <translation>执行器</translation></message>
 <message><source>exists already; name a new or empty folder</source>
   <translation>已存在；请指定一个新的或空的文件夹</translation></message>
+<message><source>exited with status %1</source>
+  <translation>以状态 %1 退出</translation></message>
 <message><source>exited with status %1 before the end of the run</source>
   <translation>在运行结束前退出，状态码为 %1</translation></message>
 <message><source>expected "%%MatrixMarket matrix coordinate FIELD SYMMETRY"; a dense array is not read</source>
@@ -10092,6 +10168,8 @@
   <translation>有 %1% 的 %2</translation></message>
 <message><source>in %1 the day cannot be told from the month; write dates as '2026-03-02'</source>
   <translation>无法区分 %1 中的日和月；请把日期写成 '2026-03-02'</translation></message>
+<message><source>in %1, a file's name could be read as part of a program; pass {} as an argument of its own, or put it outside the quotes</source>
+  <translation>在 %1 中，文件名可能被当作程序的一部分；请把 {} 作为单独的参数传入，或把它放在引号之外</translation></message>
 <message><source>in a Cluster or Vivaldi zone a route leads from a host to itself</source>
   <translation>在 Cluster 或 Vivaldi 区域中，路由只能从一台主机通向它自己</translation></message>
 <message><source>in a Vivaldi zone it needs coordinates, three numbers</source>
@@ -10326,6 +10404,8 @@
   <translation>不是 Nextflow 的 DAG；-with-dag 可以把它写成 .dot、.mmd 或 .html</translation></message>
 <message><source>is no configuration of GitLab CI: it has no jobs</source>
   <translation>不是 GitLab CI 的配置：其中没有作业</translation></message>
+<message><source>is no folder of inputs</source>
+  <translation>不是输入文件夹</translation></message>
 <message><source>is no graph of tasks to analyze; 'clusterloom run' simulates it</source>
   <translation>不是可以分析的任务图；“clusterloom run”可以仿真它</translation></message>
 <message><source>is no job</source>
@@ -10626,6 +10706,8 @@
   <translation>输入结束时的积压</translation></message>
 <message><source>landmark in the text</source>
   <translation>论文正文中的标志点</translation></message>
+<message><source>larger sizes add copies of the kept nodes, not the nodes that were left out</source>
+  <translation>更大的规模添加的是所保留节点的副本，而不是被去掉的节点</translation></message>
 <message><source>larger than %1 bytes</source>
   <translation>大于 %1 字节</translation></message>
 <message><source>largest batch</source>
@@ -14396,8 +14478,8 @@
   <translation>自动伸缩器会把人员当作机器来启停；请在它的 'nodes' 中指明机器，若确有此意则写 nodes=people</translation></message>
 <message><source>the backlog grows without end</source>
   <translation>积压会无限增长</translation></message>
-<message><source>the backlog grows without end, as the offered load is %1 % of what %select{the link '%3' carries|the cores can do}2</source>
-  <translation>积压会无限增长，因为负载达到%select{链路“%3”容量|核心处理能力}2的 %1%</translation></message>
+<message><source>the backlog grows without end, as the offered load is %1 % of what %select{the link '%3' carries|the cores can do|the memory allows|the GPUs can do}2</source>
+  <translation>积压会无限增长，因为负载达到%select{链路“%3”容量|核心处理能力|内存容量|GPU 处理能力}2的 %1%</translation></message>
 <message><source>the backlog grows, because %1</source>
   <translation>积压不断增长，因为%1</translation></message>
 <message><source>the balancer, timeout, retries and backoff of the first tier are parameters of the system</source>
@@ -14496,6 +14578,12 @@
   <translation>未使用“%1”列</translation></message>
 <message><source>the column of deadlines is not used</source>
   <translation>截止时间一列未使用</translation></message>
+<message><source>the command %1%select{: %3|}2</source>
+  <translation>命令%1%select{：%3|}2</translation></message>
+<message><source>the command has no {} for the file</source>
+  <translation>命令中没有代表文件的 {}</translation></message>
+<message><source>the command is empty</source>
+  <translation>命令为空</translation></message>
 <message><source>the command of the external program is empty</source>
   <translation>外部程序的命令为空</translation></message>
 <message><source>the comparison of runs shows no cost; %1 counts only for JSON</source>
@@ -14858,6 +14946,8 @@
   <translation>作业每秒能处理 %1 个事件，而不是 %2 个</translation></message>
 <message><source>the job ends before it starts</source>
   <translation>作业的结束时间早于开始时间</translation></message>
+<message><source>the job has %1 items, but there are %2 inputs%hint{; --set workload.items=%2 takes each once}</source>
+  <translation>该作业有 %1 个数据项，但输入有 %2 个%hint{；--set workload.items=%2 可让每个输入各用一次}</translation></message>
 <message><source>the job has been interrupted %1 times, more than maxStops allows</source>
   <translation>作业已中断 %1 次，超过了 maxStops 允许的次数</translation></message>
 <message><source>the job has no class '%1'</source>
@@ -15034,6 +15124,8 @@
   <translation>主控进程随 %1 一同丢失，且不再重启</translation></message>
 <message><source>the matrix of a graph has as many columns as rows</source>
   <translation>图的矩阵的行数和列数必须相等</translation></message>
+<message><source>the measurement was stopped</source>
+  <translation>测量已停止</translation></message>
 <message><source>the memory of %1 must be finite and not negative</source>
   <translation>%1 的内存必须是有限的非负数</translation></message>
 <message><source>the messages, timers and shown variables of processes such as '%1' take more than %2 MB</source>
@@ -15630,6 +15722,8 @@
   <translation>其中的场景已损坏</translation></message>
 <message><source>the scenario is empty; it holds a scenario's JSON, or 'file: PATH'</source>
   <translation>场景是空的；这里应写场景的 JSON，或 'file: PATH'</translation></message>
+<message><source>the scenario names no folder of inputs%hint{; --inputs does}</source>
+  <translation>场景没有指定输入文件夹%hint{；可用 --inputs 指定}</translation></message>
 <message><source>the schedule that was changed by hand is left out; the window's page Compare shows it</source>
   <translation>手动调整的调度方案未参与比较；窗口的“比较”页会显示它</translation></message>
 <message><source>the scheduler %1 only places tasks; %2 %3 runs the system itself</source>
@@ -17336,6 +17430,8 @@
   <translation>任务的放置方式（scheduling_strategy）。</translation></message>
 <message><source>How the bundles of a group are placed.</source>
   <translation>组内资源束的放置方式。</translation></message>
+<message><source>Independent items in random order, such as files that one command converts</source>
+  <translation>按随机顺序处理的相互独立的数据项，例如由同一条命令转换的文件</translation></message>
 <message><source>Independent jobs that arrive at random: the input of a queue</source>
   <translation>随机到达、相互独立的作业，用于研究排队</translation></message>
 <message><source>Independent kernels for CPUs, GPUs and FPGAs, in steps with a barrier between them</source>
@@ -19894,6 +19990,8 @@
   <translation>用户的平均思考时间</translation></message>
 <message><source>mean time of a transfer over mean run time of a task, on the scenario's platform</source>
   <translation>在场景的平台上，平均传输时间与任务平均运行时间之比</translation></message>
+<message><source>mean time of an item on a core of 1 Gflop/s</source>
+  <translation>一个数据项在 1 Gflop/s 核心上的平均时间</translation></message>
 <message><source>mean time of another tenant's job</source>
   <translation>其他租户作业的平均时长</translation></message>
 <message><source>mean time to the first byte of a request, s</source>
@@ -19960,6 +20058,8 @@
   <translation>内存检查间隔</translation></message>
 <message><source>memory that an anomaly takes while it runs, in chunks</source>
   <translation>求距平时占用的内存，以分块计</translation></message>
+<message><source>memory that an item needs while it runs</source>
+  <translation>一个数据项运行时所需的内存</translation></message>
 <message><source>memory threshold</source><comment>parameter</comment>
   <translation>内存阈值</translation></message>
 <message><source>memory, accelerators, rates, storage, groups, labels, edge devices, people, profiles</source>
@@ -20250,6 +20350,8 @@
   <translation>从午夜起把一天等分成的班次数；各人依次各值一班</translation></message>
 <message><source>number of images</source>
   <translation>图像数</translation></message>
+<message><source>number of items</source>
+  <translation>数据项数</translation></message>
 <message><source>number of iterations; unset: as the data set says, else 10</source>
   <translation>迭代次数；未设置：以数据集为准，否则为 10</translation></message>
 <message><source>number of iterations; unset: as the data set says, else 30, or 1000 with a tolerance</source>
@@ -21074,6 +21176,8 @@
   <translation>截止时间再加上作业运行时间的多少倍</translation></message>
 <message><source>running</source>
   <translation>运行中</translation></message>
+<message><source>runs real.command for each file of real.inputs, once the user has confirmed it</source>
+  <translation>经用户确认后，对 real.inputs 中的每个文件运行 real.command</translation></message>
 <message><source>runtime estimates: as jobs state them, else exact; the run time; that rounded up as users do; or that times a number drawn between 1 and the factor</source>
   <translation>运行时间估计：作业申请的时长（未申请则用实际值）；实际运行时间；像用户那样向上取整；或乘以 1 到 factor 之间的随机数</translation></message>
 <message><source>samples</source><comment>parameter</comment>
@@ -21614,6 +21718,8 @@
   <translation>对数正态、韦布尔和帕累托分布的核心数的标准差与均值之比</translation></message>
 <message><source>standard deviation over mean of lognormal, Weibull, Pareto and log-uniform run times</source>
   <translation>对数正态、韦布尔、帕累托和对数均匀分布的运行时间的标准差与均值之比</translation></message>
+<message><source>standard deviation over mean of the lognormal times; 0 = equal times</source>
+  <translation>对数正态时间的标准差与均值之比；0 = 时间相等</translation></message>
 <message><source>start</source><comment>parameter</comment>
   <translation>启动</translation></message>
 <message><source>start cost</source><comment>metric</comment>
@@ -21818,6 +21924,8 @@
   <translation>读得够快的任务晚些才启动推测尝试（spark.speculation.efficiency.enabled）；auto：3.4 起开启</translation></message>
 <message><source>tasks' cores a node takes at once for each core it has; 1 shares nothing</source>
   <translation>节点的每个核心同时接受多少个任务核心；1 表示不共享</translation></message>
+<message><source>tasks: one for each item, up to this many</source>
+  <translation>任务数：每个数据项一个，最多这么多</translation></message>
 <message><source>tcp</source><comment>parameter</comment>
   <translation>TCP 模型</translation></message>
 <message><source>tell</source><comment>parameter</comment>
@@ -22200,6 +22308,8 @@
   <translation>每步中主机和小型计算程序的耗时，秒；留空 = 0.3 ms 加每层 20 us</translation></message>
 <message><source>time of the host and of small kernels in every step, s; empty = by the model's layers</source>
   <translation>每步中主机和小型计算程序的耗时，秒；留空 = 按模型的各层估算</translation></message>
+<message><source>time of the longest item over the mean; empty = as the spread gives it</source>
+  <translation>最长数据项的时间与均值之比；留空 = 由离散程度决定</translation></message>
 <message><source>time of the optimiser in a step, s</source>
   <translation>每步中优化器的用时，s</translation></message>
 <message><source>time of the optimiser's step on one core of 1 Gflop/s</source>

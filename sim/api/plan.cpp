@@ -62,7 +62,7 @@ std::string typedValueOf(const std::string& value) {
 
 // The changes as the options that make them.
 loom::PlanInput planInputOf(std::string name, const ScenarioHistory& history) {
-    loom::PlanInput input{std::move(name)};
+    loom::PlanInput input{.name = std::move(name), .namesPlatform = history.named.platform};
     loom::Overrides& overrides = input.overrides;
     const std::map<std::string, std::string*> words{{"platform", &overrides.platform},
                                                     {"scheduler", &overrides.scheduler},

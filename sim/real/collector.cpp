@@ -21,6 +21,7 @@ std::vector<std::uint64_t> countLabels(const std::vector<ItemAnswer>& answers) {
 }
 
 Message sentence(const KernelResults& results) {
+    if (!results.runs.empty()) return Message("%1 %plural{input|inputs}1", {results.runs.size()});
     if (results.answers.empty()) return Message("the kernel gives no answers");
     Message text = Message("%1 %plural{image|images}1", {results.answers.size()});
     if (ranges::all_of(results.answers, [](const ItemAnswer& answer) { return answer.label < 0; })) return Message("%1 timed, without labels", {text});
@@ -51,6 +52,7 @@ void Collector::merge(KernelOutput output) {
     }
     for (UnreadableImage& image : output.unreadable) unreadable_.emplace(image.item, std::move(image.cause));
     times_ += output.times;
+    runs_.append_range(output.runs);
     if (!output.labelCounts.empty()) reduced_ = std::move(output.labelCounts);
 }
 
@@ -58,6 +60,7 @@ KernelResults Collector::finish(std::vector<std::string> labelNames) const {
     KernelResults results;
     results.labelNames = std::move(labelNames);
     results.times = times_;
+    results.runs = runs_;
     for (const auto& [item, cause] : unreadable_) results.unreadable.push_back({item, cause});
     results.duplicates = duplicates_;
     for (const auto& [item, answer] : answers_) results.answers.push_back(answer);
@@ -65,7 +68,8 @@ KernelResults Collector::finish(std::vector<std::string> labelNames) const {
     const std::uint64_t reduced = std::accumulate(reduced_.begin(), reduced_.end(), std::uint64_t{0});
     results.labelCounts = reduced == answers_.size() ? reduced_ : countLabels(results.answers);
     results.summary = sentence(results);
-    if (!unreadable_.empty()) results.summary += Message(", %1 unreadable", {unreadable_.size()});
+    if (!unreadable_.empty())
+        results.summary += Message(runs_.empty() ? Text(", %1 unreadable") : Text(", %1 failed"), {unreadable_.size()});
     return results;
 }
 

@@ -25,6 +25,7 @@ private:
     std::vector<std::uint64_t> reduced_;           // what the last reducing task counted
     std::map<std::uint32_t, Message> unreadable_;
     ImageTimes times_;
+    std::vector<ItemRun> runs_;
     std::uint64_t duplicates_ = 0;
 };
 

@@ -15,6 +15,17 @@
 
 namespace loom {
 
+namespace {
+
+std::string inMilliseconds(double seconds) { return formatNumber(seconds * 1000, 3) + " ms"; }
+
+// The wait of one image; empty if it is under a twentieth of the image's time.
+std::string notableWait(const ImageTimes& each) {
+    return each.waited > (each.read + each.decode + each.infer) / 20 ? inMilliseconds(each.waited) : std::string();
+}
+
+}  // namespace
+
 Result<ScenarioFile> imageJob(RealSpec real) {
     const Result<ImageSetPtr> images = imageFolder(real.images);
     if (!images) return images.error();
@@ -44,6 +55,14 @@ bool isImageJob(const ScenarioFile& file) {
     return workload != nullptr && workload->name == "image-recognition" && file.real.kernel.name == "inference" && !file.system;
 }
 
+std::string measuringComputer(std::uint32_t threads) {
+    const std::chrono::year_month_day day(std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now()));
+    const auto twoDigits = [](unsigned number) { return (number < 10 ? "-0" : "-") + std::to_string(number); };
+    const std::string date = std::to_string(static_cast<int>(day.year())) + twoDigits(static_cast<unsigned>(day.month())) +
+                             twoDigits(static_cast<unsigned>(day.day()));
+    return Message("%1 (%2 %plural{thread|threads}2, %3)", {processorName(), threads, date}).english();
+}
+
 ScenarioFile withMeasuredTimes(const Scenario& scenario, const ImageTimes& times, std::uint32_t threads) {
     assert(isImageJob(scenario.file) && times.inferred > 0);
     ScenarioFile file = scenario.file;
@@ -53,20 +72,16 @@ ScenarioFile withMeasuredTimes(const Scenario& scenario, const ImageTimes& times
     const ImageTimes each = times.mean();
     Spec& workload = std::get<Spec>(file.workload);
     workload.set("work", formatQuantity(each.infer * speed, Dimension::work));
-    workload.set("load-work", formatQuantity((each.read + each.decode) * speed, Dimension::work));
+    workload.set("load-work", formatQuantity((each.read - each.waited + each.decode) * speed, Dimension::work));
     if (workload.find("max-partitions") != nullptr) workload.set("max-partitions", "2000");  // work for some hundred cores
     if (workload.find("tensor") == nullptr) workload.set("tensor", exactNumber(each.tensorBytes));
     if (each.bytes > 0) workload.set("image", exactNumber(std::round(each.bytes)));
-    const std::chrono::year_month_day day(std::chrono::floor<std::chrono::days>(std::chrono::system_clock::now()));
-    const auto twoDigits = [](unsigned number) { return (number < 10 ? "-0" : "-") + std::to_string(number); };
-    const std::string date = std::to_string(static_cast<int>(day.year())) + twoDigits(static_cast<unsigned>(day.month())) +
-                             twoDigits(static_cast<unsigned>(day.day()));
-    file.of<MeasuredModel>() = {modelOf(file.real.kernel),
-                                Message("%1 (%2 %plural{thread|threads}2, %3)", {processorName(), threads, date}).english(),
-                                static_cast<std::uint32_t>(times.inferred),
-                                speed,
-                                *workload.find("work"),
-                                bytesOfModel(file)};
+    // Each plan repeats this text. A faster core would not shorten the wait, so it is no part of the work.
+    std::string computer = measuringComputer(threads);
+    if (const std::string wait = notableWait(each); !wait.empty())
+        computer += ", without the " + wait + " that each image waited for the disk";
+    file.of<MeasuredModel>() = {modelOf(file.real.kernel), computer,          static_cast<std::uint32_t>(times.inferred), speed,
+                                *workload.find("work"),    bytesOfModel(file)};
     followMeasurement(file);
     return file;
 }
@@ -83,9 +98,12 @@ Result<ScenarioFile> withSampledTimes(const Scenario& scenario) {
 
 Message imageTimesSentence(const ImageTimes& times) {
     const ImageTimes each = times.mean();
-    const auto shown = [](double seconds) { return formatNumber(seconds * 1000, 3) + " ms"; };
-    return Message("On one thread, an image takes %1 to read, %2 to decode and %3 in the model.",
-                   {shown(each.read), shown(each.decode), shown(each.infer)});
+    const Message steps("On one thread, an image takes %1 to read, %2 to decode and %3 in the model.",
+                        {inMilliseconds(each.read), inMilliseconds(each.decode), inMilliseconds(each.infer)});
+    const std::string wait = notableWait(each);
+    return wait.empty()
+               ? steps
+               : joinSentences({steps, Message("Of the reading, %1 is waiting for the disk, which plans leave out.", {wait})});
 }
 
 }  // namespace loom

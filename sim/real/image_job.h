@@ -11,6 +11,9 @@ namespace loom {
 // Each image of `real.images` once, on one node with a core for each worker. Its tasks state no measured work yet.
 Result<ScenarioFile> imageJob(RealSpec real);
 
+// This computer's processor, the threads and today's date, for the key "measured".
+std::string measuringComputer(std::uint32_t threads);
+
 // Whether the kernel classifies the images of a workload whose work and size can be set.
 bool isImageJob(const ScenarioFile& file);
 // The file of such a scenario with the work that took these times on so many threads of this computer.

@@ -43,7 +43,7 @@ void listFields(Fields& fields, PoolMessage& message) {
            message.cargo, message.begun, message.ended, message.processor, message.output.answers, message.output.labelCounts,
            message.output.error, message.output.unreadable);
     ImageTimes& times = message.output.times;
-    fields(times.read, times.decode, times.infer, times.bytes, times.decoded, times.inferred, times.tensorBytes);
+    fields(times.read, times.decode, times.infer, times.bytes, times.decoded, times.inferred, times.tensorBytes, times.waited);
 }
 
 // One rank's end of the pool: its worker and its messages.

@@ -366,20 +366,18 @@ Result<ScenarioPtr> shortenedScenario(const Scenario& run, std::uint32_t oneIn) 
     };
     Result<TaskGraph> graph = rebuilt(*run.graph, shortenTask, factor);
     if (!graph) return graph.error();
-    auto shortened = std::make_shared<Scenario>(run);
-    shortened->graph = std::make_shared<const TaskGraph>(std::move(*graph));
+    auto shortened = withGraph(run, std::move(*graph));
     shortenFailures(shortened->file.failures, factor);
     shortened->file.until = sooner(run.file.until, factor);
     return ScenarioPtr(std::move(shortened));
 }
 
 Result<ScenarioPtr> measuredScenario(const Scenario& run, const std::vector<double>& seconds, const Trace& trace) {
-    auto measured = std::make_shared<Scenario>(run);
     const std::size_t nodes = run.platform->nodeCount();
     Result<TaskGraph> graph = rebuilt(
         *run.graph, [&](TaskId task, TaskAttributes& attributes) { attributes.runtimes.assign(nodes, seconds[task.index()]); });
     if (!graph) return graph.error();
-    measured->graph = std::make_shared<const TaskGraph>(std::move(*graph));
+    auto measured = withGraph(run, std::move(*graph));
     // What a person did: down until the next repair by hand.
     for (std::size_t i = 0; i < trace.size(); ++i) {
         const Record& record = trace[i];

@@ -6,8 +6,10 @@
 
 #include "core/base/statistics.h"
 #include "core/base/units.h"
+#include "core/results/trace/metrics/metrics.h"
 #include "sim/real/alone_time.h"
 #include "sim/real/collector.h"
+#include "sim/real/kernels/command_kernel.h"
 #include "sim/real/rank_pool.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/real_world.h"
@@ -31,13 +33,6 @@ double medianOverhead(const std::vector<AttemptTime>& attempts) {
     std::vector<double> seconds;
     for (const AttemptTime& a : attempts) seconds.push_back(secondsBetween(a.requested, a.begun));
     return upperMedian(seconds);
-}
-
-double lastCommit(const Trace& trace) {
-    for (std::size_t i = trace.size(); i-- > 0;) {
-        if (trace[i].kind == RecordKind::computeEnd) return trace[i].time.seconds();
-    }
-    return 0;
 }
 
 // The scenario's scheduler conducts the run; how long that took is kept with it.
@@ -75,7 +70,7 @@ void fillReport(RealReport& report, const RealWorld& world, const Kernel& kernel
     report.taskSeconds.assign(run.scenario->graph->taskCount(), 0);
     for (const AttemptTime& a : world.attempts()) report.taskSeconds[a.task.index()] = secondsBetween(a.begun, a.ended);
     report.overheadSeconds = medianOverhead(world.attempts());
-    report.measuredMakespan = lastCommit(*run.trace);
+    report.measuredMakespan = lastCommitIn(*run.trace).seconds();
     report.results = resultsOf(world.collector(), kernel);
     if (!run.complete()) {
         report.notes.push_back(Message("The run did not finish, so there is nothing to predict."));
@@ -89,7 +84,7 @@ void fillReport(RealReport& report, const RealWorld& world, const Kernel& kernel
         return;
     }
     report.predicted = std::move(*predicted);
-    report.predictedMakespan = lastCommit(*report.predicted->trace);
+    report.predictedMakespan = lastCommitIn(*report.predicted->trace).seconds();
     if (report.measuredMakespan > 0) {
         report.relativeError = (report.predictedMakespan - report.measuredMakespan) / report.measuredMakespan;
     }
@@ -98,9 +93,9 @@ void fillReport(RealReport& report, const RealWorld& world, const Kernel& kernel
 // The run as it was, with what one worker alone would take for its tasks. A copy: others watch the run itself.
 RunPtr withAloneTime(const std::shared_ptr<Run>& run, const RealWorld& world, const Kernel& kernel, RunControl& control,
                      Messages& notes) {
-    if (!run->complete()) return run;
+    if (!run->complete() || !kernel.computesOnItsThreads()) return run;
     const std::size_t workers = run->scenario->platform->totalCores();
-    const std::optional<AloneTime> alone = aloneTime(kernel, world.attempts(), workers, lastCommit(*run->trace), control.progress);
+    const std::optional<AloneTime> alone = aloneTime(kernel, world.attempts(), workers, lastCommitIn(*run->trace).seconds(), control.progress);
     if (!alone || alone->seconds <= 0) return run;
     auto judged = std::make_shared<Run>(*run);
     judged->cpuSeconds = alone->seconds;
@@ -115,7 +110,8 @@ RunPtr withAloneTime(const std::shared_ptr<Run>& run, const RealWorld& world, co
 // It gets the original graph: derived costs are for the scheduler.
 Result<std::unique_ptr<Kernel>> kernelOf(const Scenario& scenario, std::uint32_t oneIn, std::shared_ptr<ImageFeed> feed) {
     const ScenarioFile& file = scenario.file;
-    return makeKernel(file.real.kernel, KernelSetup{scenario.graph, file.real.images, file.baseFolder, file.seed, oneIn, std::move(feed)});
+    return makeKernel(file.real.kernel, KernelSetup{scenario.graph, file.real.images, file.baseFolder, file.seed, oneIn, std::move(feed),
+                                                    scenario.part<ConfirmedCommand>()});
 }
 
 }  // namespace
@@ -177,7 +173,7 @@ Status playRealRun(PreparedRun& prepared, std::unique_ptr<WorkerPool> crew, RunC
     play(world, *run, *prepared.scheduler, control);
     if (run->outcome == Outcome::failed && !world.kernelError().empty()) run->failure += Message(": %1", {world.kernelError()});
     prepared.report.run = withAloneTime(run, world, kernel, control, prepared.report.notes);
-    prepared.offCore = offCoreSeconds(world.attempts(), *scenario.graph);
+    if (kernel.computesOnItsThreads()) prepared.offCore = offCoreSeconds(world.attempts(), *scenario.graph);
     fillReport(prepared.report, world, kernel);
     return Done{};
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "core/schedule/scheduler.h"
@@ -14,9 +15,9 @@ namespace loom {
 struct PreparedRun {
     std::unique_ptr<Kernel> kernel{};
     std::unique_ptr<Scheduler> scheduler{};
-    std::shared_ptr<Run> run{};  // planned; its trace is empty
-    RealReport report{};         // notes and share of work; the rest once it is played
-    double offCore = 0;          // core-seconds: durations of the kept attempts less their processor times
+    std::shared_ptr<Run> run{};       // planned; its trace is empty
+    RealReport report{};              // notes and share of work; the rest once it is played
+    std::optional<double> offCore{};  // core-seconds: durations of the kept attempts less their processor times
 };
 
 Result<PreparedRun> prepareRealRun(const Scenario& scenario, Progress& progress, std::uint32_t oneIn = 1,

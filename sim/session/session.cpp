@@ -166,9 +166,7 @@ ScenarioPtr withoutAssumedDependencies(const Scenario& scenario) {
     if (!replay || replay->missingDependencies.empty() || scenario.system != nullptr || scenario.graph->dataCount() > 0) return nullptr;
     GraphBuilder builder;
     for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task) builder.addTask(attributesOf(*scenario.graph, TaskId(task)));
-    const auto independent = std::make_shared<Scenario>(scenario);
-    independent->graph = std::make_shared<const TaskGraph>(std::move(*builder.build()));
-    return independent;
+    return withGraph(scenario, std::move(*builder.build()));
 }
 
 Result<double> makespanOf(const ScenarioPtr& scenario, RunControl& control) {

@@ -37,7 +37,7 @@ from typing import Iterator, Optional
 
 from audit_purchases import check_purchase
 from audit_services import Service, service
-from audit_works import KINDS, Args, Json, Product, Work, erlang_p99, twisted
+from audit_works import KINDS, Args, Json, Product, Work, erlang_p99, sampled_inputs, twisted
 
 Faults = Iterator[tuple[str, str, list[Args]]]  # the law, what is wrong, and the commands that show it
 OPTIONS = [
@@ -257,7 +257,7 @@ def draw_question(rng: Random, product: Product, kind: str) -> tuple[str, str, F
     if kind == "purchase":
         twist = rng.choice(["offers", "dates", "budget"])
         return "plan", twist, check_purchase(rng, product, twist)
-    work = KINDS[kind](rng, product, kind)
+    work = (sampled_inputs if kind == "inputs" else KINDS[kind])(rng, product, kind)
     command = "plan" if kind == "pods" else rng.choice(["plan"] * 4 + ["analyze", "compare"])
     twists = [each for each in work.twists.split() if (command, each) != ("compare", "price")]
     twist = rng.choice(twists) if rng.random() < 0.5 else "plain"
@@ -277,7 +277,7 @@ def main() -> int:
         Counter[str](),
     )
     refusals, kinds = 0, [*itertools.islice(itertools.cycle(KINDS), options.count), *["service"] * (options.count // 12)]
-    kinds += ["purchase"] * (options.count // 6)
+    kinds += ["purchase"] * (options.count // 6) + ["inputs"] * (options.count // 16)
     for number, kind in enumerate(kinds):
         rng, product = Random(f"{options.seed}/{number}"), Product(str(Path(options.binary).resolve()), root / str(number))
         product.folder.mkdir()

@@ -341,6 +341,27 @@ def twisted(work: Work, twist: str, product: Product) -> Work:
     )
 
 
+def sampled_inputs(rng: Random, product: Product, kind: str) -> Work:
+    """A scenario as `real --command --keep-as` writes it, for more inputs than the folder had."""
+    count, cores, time = rng.choice([10**4, 10**5, 10**6]), rng.choice([2, 4, 8]), rng.choice([0.2, 1.5, 12])
+    job = product.save(
+        "in.json",
+        {
+            "clusterloom": 1,
+            "scheduler": "fifo",
+            "platform": f"star[nodes=1,cores={cores}]",
+            "workload": f"items[items=200,time={time} s,spread=0.8,longest=4,max-partitions=2000]",
+            "real": {"workers": cores},
+            "measured": {"computer": "a desktop", "items": 30, "work": f"{time} s", "error": 0.09},
+        },
+    )
+    given, twin, more = ([job, "--set", f"workload.items={each}"] for each in (count, f"{count // 1000}k", count * 3 // 2))
+    alone = count * time / cores
+    limit = round(alone / (2 * 20 ** rng.random()))
+    return Work(given, twin, more, 1, "makespan", limit, "price setup", room=2000 / cores, best=alone * cores / 2000,
+                floor=lambda nodes: alone / nodes)
+
+
 KINDS = {
     "bag": tasks,
     "graph": tasks,

@@ -1,6 +1,9 @@
 """Real runs started from Python."""
 import os
+import tempfile
 import unittest
+import warnings
+from pathlib import Path
 from unittest import mock
 
 import clusterloom
@@ -19,3 +22,28 @@ class Real(unittest.TestCase):
     def test_a_language_model_is_refused(self) -> None:
         with self.assertRaisesRegex(clusterloom.Error, "^a real run cannot serve a language model"):
             clusterloom.run_real("llm[count=2]")
+
+    def test_a_function_is_measured_in_other_processes(self) -> None:
+        with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings(record=True) as heard:
+            warnings.simplefilter("always")
+            log = Path(folder, "calls")
+
+            def convert(data: bytes) -> None:
+                with log.open("a") as calls:
+                    print(os.getpid(), file=calls)
+                if len(data) == 39:
+                    raise ValueError("too long")
+            scenario, report = clusterloom.measure(convert, [bytes(size) for size in range(40)], workers=2, sample=10, run_all=True)
+            callers = log.read_text().split()
+        self.assertEqual((len(callers), len(set(callers) - {str(os.getpid())})), (10 + 10 + 40, 2))
+        self.assertEqual((report["items"], report["failed"]), (40, 1))
+        self.assertTrue(any("ValueError: too long" in str(each.message) for each in heard))
+        self.assertAlmostEqual(clusterloom.run(scenario).makespan, report["predicted"])
+
+    def test_a_command_is_measured(self) -> None:
+        with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            Path(folder, "a b").write_text("?")
+            self.assertIn("1 input takes about", str(clusterloom.measure("cat {}", folder)))
+            with self.assertRaisesRegex(clusterloom.Error, "every input of the sample failed"):
+                clusterloom.measure("false", folder)

@@ -15,6 +15,7 @@ struct SmallModel {
     std::vector<std::uint64_t> input{1, 3, 8, 8};
     std::string output = "scores";
     std::string weightFile{};  // holds three floats, which an operator "Add" adds
+    std::vector<std::pair<std::string, std::string>> metadata{};
 
     [[nodiscard]] std::string bytes() const {
         using wire::bytesField;
@@ -36,7 +37,9 @@ struct SmallModel {
         const bool isFlat = std::ranges::find(operators, "Flatten") != operators.end();
         const std::string shape = bytesField(2, batch + open + (isFlat ? "" : open + open));
         graph += bytesField(12, bytesField(1, output) + bytesField(2, bytesField(1, numberField(1, 1) + shape)));
-        return numberField(1, 6) + bytesField(8, numberField(2, 11)) + bytesField(7, graph);
+        std::string model = numberField(1, 6) + bytesField(8, numberField(2, 11)) + bytesField(7, graph);
+        for (const auto& [key, text] : metadata) model += bytesField(14, bytesField(1, key) + bytesField(2, text));
+        return model;
     }
 };
 

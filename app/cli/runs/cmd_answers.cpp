@@ -13,6 +13,7 @@
 #include "core/results/prediction/prediction_report.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/scheduler_choice.h"
+#include "sim/real/command_job.h"
 #include "sim/real/real_run.h"
 #include "sim/real/real_scenario.h"
 #include "sim/real/same_job.h"
@@ -172,7 +173,7 @@ int answers(const RunOptions& options) {
     if ((*simulated)->outcome == Outcome::cancelled) return runStatus(**simulated, options.input);
     if (const std::optional<int> status = firstAnswer(cliFeatures(), &CliFeature::takeOverAnswers, options, **simulated)) return *status;
     const RunMeasures measures(**simulated);
-    if (const Status possible = checkRunsForReal(**scenario); !possible) {
+    if (const Status possible = runsCommand((*scenario)->file) ? failure(kUnconfirmedCommand) : checkRunsForReal(**scenario); !possible) {
         printReport(answersWithoutReal(measures, possible.error().cause, options.json), options.json);
         return runStatus(**simulated, options.input);
     }

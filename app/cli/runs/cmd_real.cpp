@@ -13,11 +13,9 @@
 #include "app/cli/common/unused_options.h"
 #include "app/cli/common/watched.h"
 #include "app/cli/runs/images_report.h"
+#include "app/cli/runs/real_command.h"
 #include "app/cli/runs/real_report.h"
 #include "app/cli/scenario_options.h"
-#include "core/base/file.h"
-#include "core/base/ranges.h"
-#include "core/import/log_importer.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
 #include "core/scenario/scenario_paths.h"
@@ -62,7 +60,7 @@ Status applyRealOptions(const RealOptions& options, RealSpec& real, const std::s
 Result<ScenarioPtr> scenarioOfFolder(const RealOptions& options) {
     RealSpec real;
     if (const Status applied = applyRealOptions(options, real, {}); !applied) return applied.error();
-    if (real.images.empty() || real.kernel.name != "inference") return failure("name a scenario, or --model FILE.onnx and --images FOLDER");
+    if (real.images.empty() || real.kernel.name != "inference") return failure("name a scenario, --model FILE.onnx and --images FOLDER, or --command and --inputs FOLDER");
     std::vector<Spec> none;
     return resolveInput({.path = {}, .label = options.images, .file = imageJob(real), .named = {true, true}}, options.overrides, none, kCommandLine);
 }
@@ -81,20 +79,11 @@ Result<ScenarioPtr> realScenario(const RealOptions& options) {
     return resolveScenario(std::move(file));
 }
 
-// Checks before the run, which may take long. The kernel finds weights and configurations beside the model by itself, so only
-// a scenario may be replaced.
-Status checkKeepAs(const RealOptions& options, const Scenario& scenario) {
+// The kernel finds weights and configurations beside the model by itself.
+Status checkKeepsModel(const RealOptions& options, const Scenario& scenario) {
     if (const Result<Spec> again = parseSpec(scenario.file.real.kernel.text()); !again && (options.kept.any() || !options.keepAs.empty()))
         return failure("a saved file cannot name a model whose path has a comma or an open bracket");
-    if (options.keepAs.empty() || !isFirstRank()) return Done{};
-    Status free = checkOutput(options.keepAs, true);
-    if (free) free = checkReplacesNone(options.keepAs, filesRead(options.input, scenario));
-    const std::string earlier = readBeginning(options.keepAs);
-    if (free && (ranges::count(options.kept.paths, options.keepAs) > 0 || (!earlier.empty() && earlier.find("\"clusterloom\"") == std::string::npos)))
-        free = Error{options.keepAs, {}, Message("is no scenario and would be lost; write to another file")};
-    if (!free) return free;
-    const Result<ReplacementFile> beside = ReplacementFile::beside(options.keepAs);
-    return beside ? Status(Done{}) : beside.error();
+    return checkKeepAs(options, scenario.file);
 }
 
 // The keys of `run`, and those of a real run.
@@ -226,12 +215,13 @@ int realSystem(const RealOptions& options, const Scenario& scenario, ProcessGrou
 
 int real(const RealOptions& options, const CLI::App& parsed) {
     if (const std::optional<int> status = firstAnswer(cliFeatures(), &CliFeature::takeOverReal, options, parsed)) return *status;
+    if (asksForCommand(options)) return realCommand(options);
     const KeptFiles kept = isFirstRank() ? options.kept : KeptFiles{};
     if (const Status alone = checkKept(kept, options.json); !alone) return reportError(alone.error());
     const Result<ScenarioPtr> scenario = realScenario(options);
     if (!scenario) return reportError(scenario.error().in(options.input));
     if (const Status free = checkKept(kept, options.input, **scenario); !free) return reportError(free.error());
-    if (const Status free = checkKeepAs(options, **scenario); !free) return reportError(free.error());
+    if (const Status free = checkKeepsModel(options, **scenario); !free) return reportError(free.error());
     const Result<ProcessGroup*> ranks = ranksFor(options, **scenario);
     if (!ranks) return reportError(ranks.error());
     if (const std::optional<int> status = firstAnswer(cliFeatures(), &CliFeature::takeOverRealScenario, options, *scenario)) return *status;
@@ -260,12 +250,13 @@ CommandAction declareReal(CLI::App& command) {
     addNetworkOption("model", "an ONNX file");
     addNetworkOption("labels", "file with one class name a line (default: config.json or labels.txt beside the model)");
     for (const ParamDef& param : preprocessingParams()) addNetworkOption(param.name, param.help);
-    command.add_flag("--answers", options.answers, "print every item's answer");
-    addText(command, "--keep-as", options.keepAs, "write a scenario with the measured times of an image, for 'clusterloom plan'");
+    addCommandOptions(command, options);
+    command.add_flag("--answers", options.answers, "print every item's answer, or a command's times");
+    addText(command, "--keep-as", options.keepAs, "write a scenario with the measured times, for 'clusterloom plan'");
     callEach(cliFeatures(), &CliFeature::addRealOptions, command);
     addKeptFiles(command, options.kept);
     addJson(command, options.json);
-    command.add_flag("--csv", options.csv, "print every image's answer as CSV")->excludes("--json");
+    command.add_flag("--csv", options.csv, "print the same as CSV")->excludes("--json");
     command.footer("Running under mpirun needs MPI, which is optional: apt install openmpi-bin.\n"
                    "With more ranks than cores, give mpirun --oversubscribe.");
     return [](const CLI::App& parsed) { return real(options, parsed); };

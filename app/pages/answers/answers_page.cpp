@@ -10,6 +10,7 @@
 #include <QLabel>
 #include <QSpinBox>
 #include <QToolBar>
+#include <climits>
 
 #include "app/frame/controls.h"
 #include "app/frame/view_table.h"
@@ -145,20 +146,23 @@ void AnswersPage::measure(const RealOrder& order) {
 }
 
 void AnswersPage::planImages() {
-    ScenarioFile file = withMeasuredTimes(*simulated_->scenario, real_->job.real.results.times,
-                                          real_->job.real.run->scenario->platform->totalCores());
+    const bool isOfImages = isImageJob(simulated_->scenario->file);
+    const ScenarioFile file = !isOfImages ? simulated_->scenario->file
+                                          : withMeasuredTimes(*simulated_->scenario, real_->job.real.results.times,
+                                                              real_->job.real.run->scenario->platform->totalCores());
     auto* dialog = new QInputDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setWindowTitle(tr("Plan for more images"));
-    dialog->setLabelText(tr("The scenario gets the measured times. For how many images?"));
-    dialog->setIntRange(1, 16'000'000);
+    dialog->setWindowTitle(isOfImages ? tr("Plan for more images") : tr("Plan for more inputs"));
+    dialog->setLabelText(isOfImages ? tr("The scenario gets the measured times. For how many images?")
+                                    : tr("For how many such inputs?"));
+    dialog->setIntRange(1, INT_MAX);
     dialog->setIntValue(1'000'000);
-    connect(dialog, &QInputDialog::intValueSelected, this, [this, file](int images) {
+    connect(dialog, &QInputDialog::intValueSelected, this, [this, file, isOfImages](int count) {
         studio().document().editFile(tr("measured times"), [&](ScenarioFile& own) {
             own.of<MeasuredModel>() = file.of<MeasuredModel>();
             own.workload = file.workload;
             own.network = file.network;
-            std::get<Spec>(own.workload).set("images", std::to_string(images));
+            std::get<Spec>(own.workload).set(isOfImages ? "images" : "items", std::to_string(count));
         });
         emit viewRequested("plan");
     });
@@ -237,12 +241,17 @@ void AnswersPage::showActions() {
     }
     watch_->setVisible(own == nullptr);
     kernel_->setVisible(hasKernel);
-    panelBar()->offer("image-answers", hasKernel);
+    panelBar()->offer("image-answers", hasKernel && !(simulated_ && runsCommand(simulated_->scenario->file)));
     const bool hasOwnImages = !studio().document().empty() && !studio().document().model().file->real.images.empty();
     preprocessing_->setVisible(hasKernel && hasOwnImages && studio().document().model().file->real.kernel.name == "inference");
-    plan_->setVisible(hasOwnImages && real_ && real_->job.real.results.times.inferred > 0 && simulated_ &&
-                      isImageJob(simulated_->scenario->file) && findView("plan") != nullptr);
-    example_->setVisible(!real_ && hasKernel &&
+    const bool isOfItems = simulated_ && !simulated_->scenario->system &&
+                           simulated_->scenario->file.of<MeasuredModel>().items > 0 &&
+                           hasMeasuredTimes(simulated_->scenario->file);
+    plan_->setText(isOfItems ? tr("Plan for more inputs…") : tr("Plan for more images…"));
+    plan_->setVisible(findView("plan") != nullptr &&
+                      (isOfItems || (hasOwnImages && real_ && real_->job.real.results.times.inferred > 0 && simulated_ &&
+                                     isImageJob(simulated_->scenario->file))));
+    example_->setVisible(!real_ && hasKernel && !isOfItems &&
                          (studio().document().empty() || studio().document().model().file->real.kernel.name != "inference"));
 }
 

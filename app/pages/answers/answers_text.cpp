@@ -190,7 +190,9 @@ std::vector<AnswerLine> AnswersText::lines() const {
             shown_.formula);
         addSteps(shown_.toSimulation, &AnswersWording::stepToSimulation);
         addAnswer({simulation, tr("Simulation"), wording_.workers(workers),
-                   calibrated_ ? wording_.calibratedSimulation() : tr("on the scenario's cluster")},
+                   !calibrated_                                                   ? tr("on the scenario's cluster")
+                   : real_->job.calibration.sample == Calibration::Sample::inputs ? tr("with the times of the sample")
+                                                                                  : wording_.calibratedSimulation()},
                   shown_.simulation);
         addSteps(shown_.toReal, &AnswersWording::stepToReal);
     }
@@ -201,7 +203,11 @@ std::vector<AnswerLine> AnswersText::lines() const {
     return lines;
 }
 
-QString AnswersText::whySameJob() const { return calibrated_ ? wording_.calibration(*real_) : wording_.plannedCalibration(); }
+QString AnswersText::whySameJob() const {
+    if (calibrated_) return wording_.calibration(*real_);
+    if (!runsCommand(simulated_.scenario->file)) return wording_.plannedCalibration();
+    return tr("The formula and the simulation use the times of the sample. A measurement runs the command for every input.");
+}
 
 QString AnswersText::leftOut() const {
     QString text = calibrated_ ? QString() : wording_.assumptions();
@@ -214,6 +220,11 @@ QString AnswersText::leftOut() const {
         text = joinedSentences({text, tr("This job has more images than the scenario, so that it could be watched.")});
     else if (overview_.modelled)
         text = joinedSentences({text, wording_.onCluster().arg(briefSeconds(overview_.modelled->simulated.makespan))});
+    constexpr std::size_t kNamedFailures = 3;
+    if (const KernelResults& results = real_->job.real.results; !results.runs.empty())
+        for (const UnreadableImage& each :
+             std::span(results.unreadable).first(std::min(kNamedFailures, results.unreadable.size())))
+            text = labelled(toQString(results.fileOf(each.item)), messageText(each.cause)) + '\n' + text;
     for (const Message& note : real_->job.notes) text = joinedSentences({text, messageText(note)});
     return text;
 }

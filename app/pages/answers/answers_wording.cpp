@@ -45,6 +45,8 @@ QString AnswersWording::calibration(const RealAnswer& real) const {
             "The saved run states what one worker alone needed. Formula and simulation divide that time among the tasks by their "
             "durations.");
     }
+    if (calibration.sample == Calibration::Sample::inputs)
+        return tr("The formula and the simulation use the times of the earlier sample, and nothing of this run.");
     const auto size = static_cast<int>(calibration.sampleSize);
     const QString each = briefSeconds(calibration.secondsEach);
     QString text = tr("Each task spins for a stated processor time.");

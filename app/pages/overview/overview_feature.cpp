@@ -4,6 +4,7 @@
 #include <utility>
 
 #include <QAction>
+#include <QTimer>
 
 #include "app/pages/overview/real_run_panel.h"
 #include "app/pages/overview/throughput_chart.h"
@@ -21,15 +22,27 @@ namespace {
 QWidget* makeThroughputView(Studio& studio) {
     auto* chart = new ThroughputChart(findView("throughput")->title());
     const auto grow = [chart, &studio] { chart->growTo(studio.view().cursor().seconds()); };
-    const auto refresh = [chart, &studio] {
+    auto* tick = new QTimer(chart);
+    tick->setSingleShot(true);
+    tick->setInterval(100);
+    const auto refresh = [chart, tick, &studio] {
         const DigestPtr now = studio.digest(), baseline = studio.display().baselineDigest();
-        const bool ofImages = now && now->rate.images > 0;
+        bool ofImages = now && now->rate.images > 0;
+        Series points = now ? now->rate.points : Series();
+        // The trace of a real run says nothing of a task until it has ended, but the feed has each image at once.
+        if (const RealAnswerPtr real = studio.real().answer();
+            real && real->state == RealAnswer::State::running && real->job.real.run == studio.view().run()) {
+            ofImages = recognisesImages(*studio.view().run()->scenario);
+            if (ofImages || points.time.empty()) points = real->feed->throughput(studio.view().end().seconds());
+            tick->start();
+        }
         const bool isComparable = baseline && (baseline->rate.images > 0) == ofImages;
         chart->setCurves(ofImages ? ThroughputChart::tr("Throughput (images per second)")
                                   : ThroughputChart::tr("Throughput (tasks per second)"),
-                         {ThroughputChart::tr("This run"), now ? now->rate.points : Series()},
+                         {ThroughputChart::tr("This run"), std::move(points)},
                          {ThroughputChart::tr("Baseline"), isComparable ? baseline->rate.points : Series()});
     };
+    QObject::connect(tick, &QTimer::timeout, chart, refresh);
     QObject::connect(&studio, &Studio::digestChanged, chart, refresh);
     QObject::connect(&studio.view(), &ViewState::cursorChanged, chart, grow);
     refresh();

@@ -13,6 +13,7 @@ from ._analysis import Analysis, analyze
 from ._catalog import catalog
 from ._errors import Error, ResultWarning, SchedulerError
 from ._figure import Figure
+from ._measure import Measurement, measure
 from ._native import version as __version__
 from ._native.view import View
 from ._plan import Plan, plan
@@ -27,10 +28,10 @@ from ._studies import compare, sweep, tournament
 from ._study import Comparison, Study, Tournament
 from ._table import Table
 
-__all__ = ["Analysis", "Comparison", "Error", "Figure", "Plan", "Program", "RealRun", "ResultWarning", "Run", "Scenario",
-           "ScenarioLike", "Scheduler", "SchedulerError", "Search", "Study", "Table", "Tournament", "View", "__version__",
-           "analyze", "catalog", "compare", "declare", "load", "named", "plan", "read", "run", "run_external", "run_real",
-           "search", "static", "sweep", "tournament", "using"]
+__all__ = ["Analysis", "Comparison", "Error", "Figure", "Measurement", "Plan", "Program", "RealRun", "ResultWarning", "Run",
+           "Scenario", "ScenarioLike", "Scheduler", "SchedulerError", "Search", "Study", "Table", "Tournament", "View",
+           "__version__", "analyze", "catalog", "compare", "declare", "load", "measure", "named", "plan", "read", "run",
+           "run_external", "run_real", "search", "static", "sweep", "tournament", "using"]
 
 if TYPE_CHECKING:
     from . import learning as learning  # noqa: F401

@@ -39,7 +39,7 @@ def compare(scenarios: Union[ScenarioLike, Iterable[ScenarioLike]], schedulers: 
     new instance of a class and a deep copy of an object. `systems` are compared on one scenario, platform and network.
     `metrics` (earlier `measures`) are more columns, `jobs` the number of threads, and `changes` those of run().
     `rank_by` is the metric of the standings; by default it suits the work. A metric may be a function of a Run. `labels` name
-    the schedulers in the tests, and `baseline` is the one by whose results those are divided. Warns where runs fail.
+    the schedulers in the tests, which show results as ratios to those of the `baseline`. Warns where runs fail.
     """
     asked = _Request(changes, repeat, jobs, schedulers=schedulers, systems=systems, platforms=platforms, networks=networks,
                      measures=_metrics(metrics, measures))

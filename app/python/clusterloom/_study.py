@@ -56,11 +56,11 @@ class Study:
 
     @property
     def latex(self) -> str:
-        """The same as tables for a paper, as --latex writes them."""
+        """The means and tests in LaTeX tables, as --latex writes them."""
         return self._tested(self._latex)
 
     def save_figure(self, path: StrPath) -> None:
-        """Draws the same into an SVG file, as --figure does. This needs the program `clusterloom`."""
+        """Draws the means in an SVG file, as --figure does. This needs the program `clusterloom`."""
         program = _window.program("clusterloom")
         with tempfile.TemporaryDirectory(prefix="clusterloom-") as folder:
             with open(os.path.join(folder, "study.json"), "w", encoding="utf-8") as file:

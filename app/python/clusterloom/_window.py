@@ -43,7 +43,7 @@ def _environment() -> dict[str, str]:
     return {name: value for name, value in os.environ.items() if name != "QT_QPA_PLATFORM_PLUGIN_PATH"}
 
 
-def _sentences(printed: bytes, level: str, folder: str) -> list[str]:
+def sentences(printed: bytes, level: str, folder: str) -> list[str]:
     """The program's errors or warnings, with arguments in the place of its options."""
     text = printed.decode(errors="replace").replace(os.path.realpath(folder) + os.sep, "").replace(folder + os.sep, "")
     text = re.sub(r"(?<![\w'-])--([a-z][a-z-]+)", lambda option: _ARGUMENTS.get(option[1], option[1].replace("-", "_")), text)
@@ -51,7 +51,7 @@ def _sentences(printed: bytes, level: str, folder: str) -> list[str]:
 
 
 def failure(path: str, status: int, printed: bytes, folder: str) -> Error:
-    if errors := _sentences(printed, "error", folder):
+    if errors := sentences(printed, "error", folder):
         argument = re.fullmatch(r"([a-z_]+): (.*)", errors[0])
         return Error("", argument[1], argument[2]) if argument else Error("", "", errors[0])
     said = " ".join(printed.decode(errors="replace").split())
@@ -84,7 +84,7 @@ def draw(arguments: list[str], folder: str, warns: bool) -> None:
             process.wait()
     if process.returncode != 0:
         raise failure(path, process.returncode, printed, folder)
-    for text in _sentences(printed, "warning", folder) if warns else ():
+    for text in sentences(printed, "warning", folder) if warns else ():
         warn(text)
 
 

@@ -66,8 +66,13 @@ RealAnswerPtr measureAnswer(const Scenario& scenario, const RealOrder& order, Ru
         const auto running = std::make_shared<RealAnswer>(answer);
         running->state = RealAnswer::State::running;
         running->job = job;
+        answer.feed->startClock();
         started(running);
     };
+    if (runsCommand(scenario.file) && order.isConfirmed) {
+        const Result<ScenarioPtr> confirmed = confirmedCommandJob(scenario.file);
+        return finishedAnswer(answer, confirmed ? measureSameJob(**confirmed, control, options) : confirmed.error());
+    }
     return finishedAnswer(answer, measureSameJob(withoutDefaultLimit(larger ? *larger : scenario), control, options));
 }
 

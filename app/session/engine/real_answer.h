@@ -9,6 +9,7 @@
 #include "app/session/engine/digest.h"
 #include "app/session/engine/real_order.h"
 #include "core/base/function.h"
+#include "sim/real/command_job.h"
 #include "sim/real/kernels/image_feed.h"
 #include "sim/real/same_job.h"
 #include "sim/real/image_job.h"

@@ -21,6 +21,7 @@ RealRunner::RealRunner(const Document& document, RunList& runs, ViewState& view,
 
 void RealRunner::start(const RealOrder& order) {
     if (document_.empty()) return;
+    if (runsCommand(*document_.effective()) && !order.isConfirmed) return emit commandUnconfirmed();
     stop();
     model_ = document_.model();
     isToBeWatched_ = order.isWatched;

@@ -15,6 +15,7 @@ class RealRunner : public QObject {
 public:
     RealRunner(const Document& document, RunList& runs, ViewState& view, Engine& engine, RunDisplay& display);
 
+    // If the document has a command that the order does not confirm, only emits commandUnconfirmed().
     void start(const RealOrder& order = {});
     // Starts a watched run as soon as the simulation is on show, which would otherwise take its place.
     void startOnceSimulated();
@@ -37,6 +38,7 @@ signals:
     void answersChanged();
     // A run that was ordered to be watched has ended, and is still on show.
     void watchedToEnd();
+    void commandUnconfirmed();
     void notice(const QString& sentence);
 
 private:

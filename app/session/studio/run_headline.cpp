@@ -8,6 +8,7 @@
 #include <QLocale>
 
 #include "app/session/engine/failure_ledger.h"
+#include "app/session/engine/real_answer.h"
 #include "app/session/studio/change_explainer.h"
 #include "app/session/studio/change_phrases.h"
 #include "app/session/studio/studio.h"
@@ -311,6 +312,19 @@ private:
     double end_;  // s
 };
 
+Headline headlineWhileMeasuring(const RealAnswer* answer) {
+    if (answer == nullptr || !answer->job.real.run || answer->job.real.run->scenario->system)
+        return {RunHeadline::tr("The real run is under way on this computer…")};
+    const Scenario& scenario = *answer->job.real.run->scenario;
+    const bool ofImages = recognisesImages(scenario);
+    const std::uint64_t count = ofImages ? answer->job.calibration.images : scenario.graph->taskCount();
+    const QString text = messageText(Message(ofImages ? Text("This computer is classifying %1 %plural{image|images}2…")
+                                                      : Text("This computer is running %1 %plural{task|tasks}2…"),
+                                             {countText(count).toStdString(), count}));
+    if (!answer->isEnlarged) return {text};
+    return {text, RunHeadline::tr("The job has more images than the scenario, so that it lasts long enough to watch.")};
+}
+
 }  // namespace
 
 Headline runHeadline(Studio& studio) {
@@ -327,7 +341,7 @@ Headline runHeadline(Studio& studio) {
     // A run enters the list when it has ended; before that the engine still writes its outcome.
     const RunEntry* entry = studio.runs().byRun(studio.view().run());
     if (entry == nullptr || !entry->digest) {
-        if (studio.real().running()) return {RunHeadline::tr("The real run is under way on this computer…")};
+        if (studio.real().running()) return headlineWhileMeasuring(studio.real().answer().get());
         return {busy ? RunHeadline::tr("Simulating %1…").arg(studio.document().title())
                      : RunHeadline::tr("There is no finished run of this scenario.")};
     }

@@ -88,9 +88,12 @@ void ChildProcess::exchange(std::string& output, std::string& errors) {
     appendFromPipe(watched[1], output);
     appendFromPipe(watched[2], errors);
     if (watched[0].revents == 0) return;
-    int status = 0;
+    ProgramEnd end;
     // A supervisor that was killed reports nothing, and the kernel kills its program.
-    if (::read(socket_[0], &status, sizeof status) <= 0) status = SIGKILL;
+    if (::read(socket_[0], &end, sizeof end) <= 0) end.status = SIGKILL;
+    const int status = end.status;
+    usage_ = usageOf(end.usage);
+    if (status >= 0 && WIFEXITED(status)) exitStatus_ = WEXITSTATUS(status);
     if (status < 0)
         exitReason_ = whyNotStarted(name_, -status);
     else if (WIFSIGNALED(status))
@@ -104,7 +107,7 @@ void ChildProcess::wait() const {
                                    {output_[0], POLLIN, 0},
                                    {errors_[0], POLLIN, 0},
                                    {queued_.empty() ? -1 : input_[1], POLLOUT, 0}}};
-    ::poll(watched.data(), watched.size(), 100);
+    ::poll(watched.data(), watched.size(), 50);
 }
 
 void ChildProcess::setPaused(bool paused) {

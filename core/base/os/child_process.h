@@ -3,11 +3,13 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "core/base/message.h"
+#include "core/base/os/process.h"
 
 namespace loom {
 
@@ -25,7 +27,7 @@ public:
     void write(std::string_view text);
     // Writes queued input, appends at most 64 KiB of each output stream, and notices the program's end.
     void exchange(std::string& output, std::string& errors);
-    // Returns when exchange() has something to do, or after a tenth of a second.
+    // Returns when exchange() has something to do, or after 50 ms.
     void wait() const;
     void setPaused(bool paused);
 
@@ -34,6 +36,9 @@ public:
     [[nodiscard]] std::uint64_t bytesRead() const;
     // Continues a sentence about the program: "exited with status 3". Empty while it runs.
     [[nodiscard]] const Message& exitReason() const { return exitReason_; }
+    // These hold once it has ended. There is no status if it was not started, or was ended by a signal.
+    [[nodiscard]] std::optional<int> exitStatus() const { return exitStatus_; }
+    [[nodiscard]] const ResourceUsage& usage() const { return usage_; }
 
 private:
     std::string name_;
@@ -44,6 +49,8 @@ private:
     std::uint64_t written_ = 0;
     bool paused_ = false;
     Message exitReason_;
+    std::optional<int> exitStatus_;
+    ResourceUsage usage_;
 };
 
 }  // namespace loom

@@ -1,6 +1,7 @@
 #include "core/base/os/process.h"
 
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/utsname.h>
@@ -34,14 +35,44 @@ std::string processorName() {
 
 bool isExecutableFile(const std::string& path) { return ::access(path.c_str(), X_OK) == 0; }
 
-double peakMemoryBytes() {
+// The units are those of getrusage(2).
+ResourceUsage usageOf(const rusage& usage) {
 #ifdef __APPLE__
-    constexpr double kUnit = 1;  // B; getrusage(2)
+    constexpr double kMemoryUnit = 1;
 #else
-    constexpr double kUnit = 1024;
+    constexpr double kMemoryUnit = 1024;
 #endif
+    const auto secondsOf = [](timeval time) {
+        return static_cast<double>(time.tv_sec) + 1e-6 * static_cast<double>(time.tv_usec);
+    };
+    return {secondsOf(usage.ru_utime) + secondsOf(usage.ru_stime), static_cast<double>(usage.ru_maxrss) * kMemoryUnit,
+            static_cast<double>(usage.ru_inblock) * 512};
+}
+
+// proc_stat(5) gives the columns. Time that the host has stolen from a virtual machine counts as that of others.
+double processorSecondsOfOthers() {
+    std::ifstream stat("/proc/stat");
+    std::string name;
+    double user = 0, nice = 0, system = 0, unused = 0, stolen = 0;
+    if (!(stat >> name >> user >> nice >> system >> unused >> unused >> unused >> unused >> stolen)) return 0;
+    double seconds = (user + nice + system + stolen) / static_cast<double>(::sysconf(_SC_CLK_TCK));
+    for (const auto who : {RUSAGE_SELF, RUSAGE_CHILDREN})
+        if (rusage usage{}; ::getrusage(who, &usage) == 0) seconds -= usageOf(usage).processor;
+    return seconds;
+}
+
+void dropFromPageCache([[maybe_unused]] const std::string& path) {
+#if LOOM_LINUX
+    const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (file < 0) return;
+    ::posix_fadvise(file, 0, 0, POSIX_FADV_DONTNEED);
+    ::close(file);
+#endif
+}
+
+double peakMemoryBytes() {
     rusage usage{};
-    return ::getrusage(RUSAGE_SELF, &usage) == 0 ? static_cast<double>(usage.ru_maxrss) * kUnit : 0;
+    return ::getrusage(RUSAGE_SELF, &usage) == 0 ? usageOf(usage).peakMemory : 0;
 }
 
 double physicalMemoryBytes() {

@@ -4,11 +4,25 @@
 #include <cstddef>
 #include <string>
 
+struct rusage;
+
 namespace loom {
 
 // The file of the running program; empty if the system does not say.
 std::string runningProgramPath();
 bool isExecutableFile(const std::string& path);
+
+struct ResourceUsage {
+    double processor = 0;   // s
+    double peakMemory = 0;  // B that were resident in one process
+    double diskBytes = 0;   // B that were read from a disk, and not from the page cache
+};
+ResourceUsage usageOf(const rusage& usage);
+// A clock of the processor time that other programs than this one and its ended children take, in s. It stands still where the
+// system does not say.
+double processorSecondsOfOthers();
+// Asks the system to drop the file from its page cache.
+void dropFromPageCache(const std::string& path);
 
 // The peak resident memory of this process, in bytes; 0 if the system does not say.
 double peakMemoryBytes();

@@ -27,7 +27,7 @@ namespace {
 constexpr int kSupervisorSocket = 3;
 
 [[noreturn]] void exitWithErrno(int socket) {
-    const int report = -errno;
+    const ProgramEnd report{-errno};
     ::send(socket, &report, sizeof report, MSG_NOSIGNAL);
     ::_exit(1);
 }
@@ -138,11 +138,12 @@ void superviseProgram(char* const* arguments, const char* folder, std::array<int
     relaySignals(program);
 
     ::kill(-program, SIGKILL);
-    int status = 0;
-    if (::kill(program, SIGKILL) == 0) ::waitpid(program, &status, 0);
+    ProgramEnd end;
+    if (::kill(program, SIGKILL) == 0) ::waitpid(program, &end.status, 0);
     while (::waitpid(-1, nullptr, WNOHANG) >= 0 && killOwnChildren()) {
     }
-    ::send(kSupervisorSocket, &status, sizeof status, MSG_NOSIGNAL);
+    ::getrusage(RUSAGE_CHILDREN, &end.usage);
+    ::send(kSupervisorSocket, &end, sizeof end, MSG_NOSIGNAL);
     ::_exit(0);
 }
 

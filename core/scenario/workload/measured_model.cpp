@@ -20,9 +20,16 @@ void describeMeasuredModel(Fields& f, MeasuredModel& measured) {
             inner.key("speed", "the speed of a core that stands for one thread")
                 .byDefault(1e9)
                 .quantity(own.speed, Dimension::speed);
-            inner.key("work", "the workload's work for one image; any other is not the measured one").text(own.work);
+            inner.key("work", "the workload's work or time for one item; any other is not the measured one").text(own.work);
             inner.key("modelBytes", "the size of the model's file, by which a change is noticed")
                 .quantity(own.modelBytes, Dimension::bytes);
+            inner.key("items", "the number of inputs on which a command or a function was timed")
+                .since(kWithContention)
+                .whole(own.items, 0, UINT32_MAX);
+            inner.key("error", "their true mean time lies within a factor of 1 + error, with 95 % confidence")
+                .since(kWithContention)
+                .quantity(own.error, Dimension::number, 0, 1e6);
+            inner.key("busy", "other programs kept the computer busy meanwhile").since(kWithContention).boolean(own.isBusy);
         });
 }
 
@@ -44,32 +51,44 @@ double bytesOfModel(const ScenarioFile& file) {
     return failed ? 0 : static_cast<double>(bytes);
 }
 
-Message modelSentence(const ScenarioFile& file, double speed) {
+bool hasMeasuredTimes(const ScenarioFile& file) {
+    const auto* workload = std::get_if<Spec>(&file.workload);
+    const std::string* stated =
+        workload != nullptr ? workload->find(workload->name == "image-recognition" ? "work" : "time") : nullptr;
+    return stated != nullptr && *stated == file.of<MeasuredModel>().work;
+}
+
+Message measurementSentence(const ScenarioFile& file, double speed, double cores) {
     const std::string model = modelOf(file.real.kernel);
     const auto& measured = file.of<MeasuredModel>();
     const auto shown = [](const std::string& path) { return std::filesystem::path(path).filename().string(); };
-    const auto* workload = std::get_if<Spec>(&file.workload);
-    const bool isOfImages = workload != nullptr && workload->name == "image-recognition";
-    const std::string* work = isOfImages ? workload->find("work") : nullptr;
-    const std::string* stated = workload != nullptr && !isOfImages ? workload->find("time") : work;
-    if (!measured.model.empty() && stated != nullptr && *stated == measured.work) {
-        // The range comes from tests/bench/inference.py, which predicts a run on two threads from a run on one.
-        Message where(
-            "The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads. "
-            "Ten test models ran 2 to 7 % slower than predicted.",
-            {shown(measured.model), measured.images, measured.computer, formatQuantity(measured.speed, Dimension::speed)});
+    if (hasMeasuredTimes(file)) {
+        Messages sentences;
+        if (const double bytes = bytesOfModel(file); !model.empty() && model != measured.model)
+            sentences.push_back(Message("The model %1 plays no part in this plan.", {model}));
+        else if (bytes > 0 && bytes != measured.modelBytes)
+            sentences.push_back(Message("The file %1 has changed since it was measured.", {shown(model)}));
         if (speed != measured.speed)
-            where =
-                joinSentences({Message("The cores of this plan are taken to be %1 times as fast as the measured ones, also in "
-                                       "decoding; nothing was measured on them.",
-                                       {formatNumber(speed / measured.speed, 3)}),
-                               where});
-        if (const double bytes = bytesOfModel(file); model == measured.model && bytes > 0 && bytes != measured.modelBytes)
-            return joinSentences({Message("The file %1 has changed since it was measured.", {shown(model)}), where});
-        if (model.empty() || model == measured.model) return where;
-        return joinSentences({Message("The model %1 plays no part in this plan.", {model}), where});
+            sentences.push_back(
+                Message("The cores of this plan are taken to be %1 times as fast as the measured ones, in all "
+                        "that an item does; nothing was measured on them.",
+                        {formatNumber(speed / measured.speed, 3)}));
+        if (measured.items > 0 && cores > file.real.workers)
+            sentences.push_back(
+                Message("More than %1 %plural{worker|workers}1 on one node may slow each other, which was not measured.",
+                        {file.real.workers}));
+        sentences.push_back(measured.items > 0 ? Message("The times come from %1 %plural{input|inputs}1, measured on "
+                                                         "%2%select{|, which was busy}3. Their mean may be off by %4 %.",
+                                                         {measured.items, measured.computer, measured.isBusy,
+                                                          formatNumber(100 * measured.error, 2)})
+                                               : Message("The times are those of %1 on %2 %plural{image|images}2, measured on "
+                                                         "%3. A core of %4 stands for one of its threads.",
+                                                         {shown(measured.model), measured.images, measured.computer,
+                                                          formatQuantity(measured.speed, Dimension::speed)}));
+        return joinSentences(sentences);
     }
-    const bool isOfResNet = isOfImages && work == nullptr;
+    const auto* workload = std::get_if<Spec>(&file.workload);
+    const bool isOfResNet = workload != nullptr && workload->name == "image-recognition" && workload->find("work") == nullptr;
     // Nobody plans for the demonstration's tiny network.
     if (model.empty() || model == "digits" || file.system || (isOfResNet && model == "resnet18")) return {};
     return Message(

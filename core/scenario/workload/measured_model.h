@@ -1,4 +1,4 @@
-// The key "measured" of a scenario: for which model and on which computer the times of its workload were measured.
+// The key "measured" of a scenario: for which model or command, and on which computer the times of its workload were measured.
 #pragma once
 
 #include <string>
@@ -11,12 +11,15 @@ class Fields;
 
 // In ScenarioFile::of().
 struct MeasuredModel {
-    std::string model;  // as modelOf() gave it
+    std::string model;  // as modelOf() gave it; empty for a command or a function
     std::string computer;
     std::uint32_t images = 0;  // the size of the sample
     double speed = 1e9;        // flop/s of a core that stands for one thread of that computer
     std::string work;          // as it was written into the workload
     double modelBytes = 0;     // as bytesOfModel() gave them
+    std::uint32_t items = 0;   // the size of the sample of a command or a function
+    double error = 0;          // their mean time lies within a factor of 1 + error, with 95 % confidence; 0: not known
+    bool isBusy = false;       // other programs took a notable share of the computer meanwhile
     bool operator==(const MeasuredModel&) const = default;
 };
 void describeMeasuredModel(Fields& f, MeasuredModel& measured);
@@ -28,8 +31,11 @@ std::string modelOf(const Spec& kernel);
 // The size of its file; 0 if there is none.
 double bytesOfModel(const ScenarioFile& file);
 
-// What a plan must say of the model that the scenario names: where it was measured, or that it plays no part. May be empty.
-// `speed` is that of the planned cores.
-Message modelSentence(const ScenarioFile& file, double speed);
+// Whether the workload's time of an item is still the measured one.
+bool hasMeasuredTimes(const ScenarioFile& file);
+
+// What a plan must say of the model or the command that the scenario names: where it was measured, or that it plays no part. May
+// be empty. `speed` and `cores` are those of a planned node.
+Message measurementSentence(const ScenarioFile& file, double speed, double cores);
 
 }  // namespace loom

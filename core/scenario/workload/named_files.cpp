@@ -92,6 +92,7 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
         if (namesInvariantFile(program)) add(FileRole::script, program.invariants);
     if (const std::string script = systemPathOf(file.system); !script.empty()) add(FileRole::script, script);
     if (!file.real.images.empty()) add(FileRole::images, file.real.images);
+    if (!file.real.inputs.empty()) add(FileRole::kernel, file.real.inputs);
     for (const auto& [key, value] : file.real.kernel.arguments)
         if (namesKernelFile(key, value)) add(FileRole::kernel, value);
     if (file.billing.prices.namesFile()) add(FileRole::prices, file.billing.prices.name);
@@ -108,7 +109,7 @@ std::vector<NamedFile> filesReadBeside(const Scenario& scenario) {
     if (const ImportReport& record = scenario.report; !record.path.empty() && !isKeptInRun(record.path)) {
         files.push_back({FileRole::workload, record.path});
         for (const std::string& name : record.filesBeside)
-            files.push_back({FileRole::workload, (fs::path(folderOf(record.path)) / name).string()});
+            if (!name.ends_with('/')) files.push_back({FileRole::workload, (fs::path(folderOf(record.path)) / name).string()});
     }
     if (scenario.job == nullptr) return files;
     const std::vector<std::string> own = workloadPathsOf(scenario.file.workload);

@@ -93,12 +93,9 @@ std::optional<Result<RunPtr>> simulateInPython(const ScenarioPtr& scenario, cons
     if (scenario->system != nullptr ||
         ranges::none_of(schedulersInUse(scenario->file), [](const Spec& each) { return namesPython(each.name); }))
         return std::nullopt;
-    Result<RunPtr> made = runOfPythonModule(scenario->file, progress);
-    if (made && !hasSameTasks(*(*made)->scenario->graph, *scenario->graph)) {  // a study has changed the graph and not the file
-        ScenarioFile file = scenario->file;
-        inlineWorkloads(*scenario, file);
-        made = runOfPythonModule(std::move(file), progress);
-    }
+    ScenarioFile file = scenario->file;
+    if (!scenario->graphFollowsFile) inlineWorkloads(*scenario, file);
+    const Result<RunPtr> made = runOfPythonModule(std::move(file), progress);
     if (!made && !progress.cancelled()) return made;
     if (made && !hasSameTasks(*(*made)->scenario->graph, *scenario->graph))
         return failure("the Python module reads the workload differently; it may be of another version");

@@ -14,26 +14,32 @@ namespace loom {
 
 namespace {
 
-// A request of an image job is one image, and each core of a node is a worker.
+// A request of a measured job is one item, and each core of a node is a worker, as far as its memory allows.
 std::vector<Setting> settingsOfServiceRate(const ScenarioFile& file, const std::string& rate) {
     if (file.system && file.system->name == "service") return {{"workload.rate", rate}};
     const Spec* job = std::get_if<Spec>(&file.workload);
-    if (job == nullptr || job->name != "image-recognition") return {};
+    if (job == nullptr || (job->name != "image-recognition" && job->name != "items")) return {};
     const Result<const RegistryEntry*> entry = findEntry(workloadRegistry(), job->name, Message("workload"));
     const Result<Params> params = entry ? checkParams(*job, **entry) : entry.error();
     const ScenarioVariation variation(file);
     const Result<MeasuredCluster>& cluster = variation.cluster(nullptr);
     if (!params || !cluster) return {};
-    const std::string time = formatQuantity((params->number("work") + params->number("load-work")) / 1e9, Dimension::time);
+    const bool isOfImages = job->name == "image-recognition";
+    const std::string time = isOfImages
+                                 ? formatQuantity((params->number("work") + params->number("load-work")) / 1e9, Dimension::time)
+                                 : params->text("time");
+    double workers = cluster->measures.cores;
+    if (const double memory = isOfImages ? 0 : params->number("memory"); memory > 0 && cluster->measures.memory > 0)
+        workers = std::clamp(std::floor(cluster->measures.memory / memory), 1.0, workers);
     const Spec service{"service",
                        {{"rate", rate},
                         {"time", time},
-                        {"spread", "0"},
+                        {"spread", isOfImages ? "0" : params->text("spread")},
                         {"computes", "true"},
-                        {"workers", std::to_string(cluster->measures.cores)}}};
+                        {"workers", formatNumber(workers, 15)}}};
     std::vector<Setting> settings{{"workload", service.text()}};
-    if (const std::string* work = job->find("work"); work != nullptr && *work == file.of<MeasuredModel>().work)
-        settings.push_back({"measured.work", time});
+    if (hasMeasuredTimes(file)) settings.push_back({"measured.work", time});
+    if (file.taskChanges.contention.cores > 0) settings.insert(settings.begin(), {"contention", "null"});  // the time includes it
     return settings;
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/loop/clocks.h"
+
 namespace loom {
 
 namespace {
@@ -35,6 +37,7 @@ void ImageFeed::add(const ItemAnswer& answer, const std::vector<float>& input, c
     if (known_[answer.item]) return;
     known_[answer.item] = true;
     image->order = seen_.count++;
+    times_.push_back(steadySeconds() - began_);
     seen_.latest.push_back(image);
     if (seen_.latest.size() > SeenImages::kMax) seen_.latest.pop_front();
     if (!image->wrong()) return;
@@ -45,6 +48,27 @@ void ImageFeed::add(const ItemAnswer& answer, const std::vector<float>& input, c
     };
     if (seen_.firstWrong.size() < SeenImages::kMax && std::ranges::none_of(seen_.firstWrong, isSame))
         seen_.firstWrong.push_back(image);
+}
+
+void ImageFeed::startClock() {
+    const std::lock_guard lock(mutex_);
+    began_ = steadySeconds();
+}
+
+Series ImageFeed::throughput(double until) const {
+    constexpr int kPoints = 160;
+    const std::lock_guard lock(mutex_);
+    const auto countAt = [&](double time) {
+        return static_cast<double>(std::ranges::upper_bound(times_, time) - times_.begin());
+    };
+    // The average is over 5 % of the time, as that of a finished run, but over about 20 images at least.
+    const double window = until * std::max(0.05, 20 / std::max(20.0, countAt(until)));
+    Series curve;
+    for (int point = 0; until > 0 && point <= kPoints; ++point) {
+        const double time = curve.time.emplace_back(until * point / kPoints);
+        curve.value.push_back((countAt(time) - countAt(time - window)) / window);
+    }
+    return curve;
 }
 
 SeenImages ImageFeed::seen() const {

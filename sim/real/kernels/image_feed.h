@@ -6,6 +6,7 @@
 #include <mutex>
 #include <vector>
 
+#include "core/results/trace/metrics/metrics.h"
 #include "sim/real/kernels/image.h"
 #include "sim/real/kernels/kernel_results.h"
 
@@ -32,11 +33,17 @@ public:
     // `input` is what prepareImage() made. An item that was seen before is ignored: its task ran again.
     void add(const ItemAnswer& answer, const std::vector<float>& input, const Preprocessing& steps, const std::string& file);
     [[nodiscard]] SeenImages seen() const;
+    // Call it when the run begins.
+    void startClock();
+    // Images per second from then until so many seconds later, as a moving average.
+    [[nodiscard]] Series throughput(double until) const;
 
 private:
     mutable std::mutex mutex_;
     std::vector<bool> known_;  // by item
     SeenImages seen_;
+    double began_ = 0;           // s on the steady clock
+    std::vector<double> times_;  // s since then, by order
 };
 
 }  // namespace loom

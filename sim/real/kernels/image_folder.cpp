@@ -1,10 +1,8 @@
 // Image files of a folder.
 #include <filesystem>
-#include <set>
 
 #include "core/base/file.h"
-#include "core/base/stable_sort.h"
-#include "core/scenario/workload/named_files.h"
+#include "sim/real/kernels/folder_files.h"
 #include "sim/real/kernels/image_file.h"
 #include "sim/real/kernels/image_set.h"
 
@@ -13,7 +11,6 @@ namespace loom {
 namespace {
 
 constexpr std::uint64_t kMaxFile = std::uint64_t{1} << 30;
-constexpr std::size_t kMaxImages = 16'000'000;
 
 class Folder final : public ImageSet {
 public:
@@ -28,24 +25,10 @@ public:
             return Done{};
         }
         if (!fs::is_directory(path_, error)) return failure("no such folder of images");
-        std::set<fs::path> visited{fs::canonical(path_, error)};  // links may form a cycle
-        fs::recursive_directory_iterator it(path_, fs::directory_options::follow_directory_symlink, error);
-        for (; !error && it != fs::recursive_directory_iterator(); it.increment(error)) {
-            std::error_code unknown;
-            const std::string name = it->path().lexically_relative(folder_).generic_string();
-            if (it->path().filename().string().starts_with('.')) {
-                it.disable_recursion_pending();
-            } else if (!it->is_directory(unknown)) {
-                (isImageName(it->path()) ? files_ : others_).push_back(name);
-            } else if ((it->is_symlink(unknown) && liesWithin(it->path().string(), path_)) || !visited.insert(fs::canonical(it->path(), unknown)).second || (fs::directory_iterator(it->path(), unknown), unknown)) {
-                it.disable_recursion_pending();
-                others_.push_back(name + "/");
-            }
-            if (files_.size() + others_.size() > kMaxImages) return failure("more than 16 million files");
-        }
-        if (error) return failure("cannot list the folder: %1", {error.message()});
-        stableSort(files_);
-        stableSort(others_);
+        Result<FolderFiles> listed = listFolder(path_, [](const fs::path& file) { return isImageName(file); });
+        if (!listed) return listed.error();
+        files_ = std::move(listed->taken);
+        others_ = std::move(listed->others);
         if (!files_.empty()) return Done{};
         return failure("no PNG, JPEG, WebP, TIFF, BMP, GIF, PPM or PGM file in this folder%select{, but files such as %2|}1",
                        {others_.empty(), others_.empty() ? "" : others_.front()});

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstring>
 #include <mutex>
+#include <utility>
 
 #include "core/base/packed_fields.h"
 #include "core/base/ranges.h"
@@ -15,11 +16,12 @@ namespace {
 
 using Tensor = std::shared_ptr<const std::vector<float>>;
 
-// Loading tasks prepare the items below this one, which fit into 256 MiB. Later ones are left to the tasks that classify them, so
-// that no image is decoded twice.
+// Loading tasks prepare the items below this one: at most 16 images, which fit into 256 MiB. Later ones are read by the tasks that
+// classify them, so reading and inference overlap even under a scheduler that starts all loading tasks first.
 std::uint64_t endOfPreloaded(const InferenceParts& parts) {
     if (ranges::count(parts.plan.tasks, InferenceRole::load, &InferenceTask::role) == 0) return 0;
-    return (std::uint64_t{256} << 20) / (parts.network.preprocessing.shape.size() * sizeof(float)) * parts.oneIn;
+    const std::uint64_t fitting = (std::uint64_t{256} << 20) / (parts.network.preprocessing.shape.size() * sizeof(float));
+    return std::min<std::uint64_t>(fitting, 16) * parts.oneIn;
 }
 
 Result<Tensor> loadTimed(const InferenceParts& parts, std::uint32_t item, ImageTimes& times) {
@@ -29,7 +31,8 @@ Result<Tensor> loadTimed(const InferenceParts& parts, std::uint32_t item, ImageT
     const Result<Image> image = parts.images->load(item % parts.images->size(), [&](std::size_t bytes) {
         own.read = steadySeconds() - opened;
         own.bytes = static_cast<double>(bytes);
-        begin = threadSeconds();
+        const double before = std::exchange(begin, threadSeconds());
+        own.waited = std::max(0.0, own.read - (begin - before));
     });
     if (!image) return image.error();
     Tensor tensor = std::make_shared<const std::vector<float>>(prepareImage(*image, parts.network.preprocessing));

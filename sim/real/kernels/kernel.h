@@ -15,11 +15,12 @@
 namespace loom {
 
 class ImageFeed;
+struct ConfirmedCommand;
 
 // What the tasks take on this computer when nothing disturbs them.
 struct Calibration {
     // What ran alone to find it. `none`: the kernel's tasks are defined by their processor time.
-    enum class Sample : std::uint8_t { none, products, images, savedRun };
+    enum class Sample : std::uint8_t { none, products, images, savedRun, inputs };
     Sample sample = Sample::none;
     std::uint32_t sampleSize = 0;
     double secondsEach = 0;             // of processor time
@@ -35,6 +36,7 @@ struct KernelOutput {
     std::string error;                       // not empty: the attempt failed
     std::vector<UnreadableImage> unreadable{};
     ImageTimes times{};
+    std::vector<ItemRun> runs{};
 };
 
 // One per worker thread; used by that thread alone. `run` polls `cancelled` at least every 50 ms and returns early
@@ -52,6 +54,8 @@ public:
     [[nodiscard]] virtual std::unique_ptr<KernelWorker> makeWorker() const = 0;
     // Times a sample of the work on the calling thread, for about half a second at most.
     [[nodiscard]] virtual Result<Calibration> calibrate(const Progress& progress) const = 0;
+    // Otherwise the processor time of a thread says nothing of its task, and no task may be run again just to time it.
+    [[nodiscard]] virtual bool computesOnItsThreads() const { return true; }
     [[nodiscard]] virtual std::vector<std::string> labelNames() const { return {}; }
     [[nodiscard]] virtual std::vector<std::string> files() const { return {}; }
     // How much of the tasks' stated work it does: 1 all, less where all tasks were shrunk alike so that the run stays short, 0 where its
@@ -72,9 +76,10 @@ struct KernelSetup {
     std::uint64_t seed = 1;
     std::uint32_t oneIn = 1;  // only one in so many images, or that part of each task's work
     std::shared_ptr<ImageFeed> feed{};  // told of every recognised image; may be null
+    std::shared_ptr<const ConfirmedCommand> command{};  // may be null
 };
 
-// spin, matrix, inference[model=..., ...].
+// spin, matrix, command, inference[model=..., ...].
 const std::vector<RegistryEntry>& kernelRegistry();
 Result<std::unique_ptr<Kernel>> makeKernel(const Spec& spec, const KernelSetup& setup);
 

@@ -6,6 +6,7 @@
 #include "core/base/param_defs.h"
 #include "core/base/units.h"
 #include "sim/real/kernels/busy_kernels.h"
+#include "sim/real/kernels/command_kernel.h"
 #include "sim/real/kernels/embedded.h"
 #include "sim/real/kernels/inference_kernel.h"
 #include "sim/real/kernels/model_files.h"
@@ -29,6 +30,7 @@ std::vector<RegistryEntry> makeTable() {
          "",
          {quantityParam("limit", "50Gf", Dimension::work, 0, 1e18,
                         "work of all tasks together above which all are shrunk alike; 0 = none")}},
+        {"command", "runs real.command for each file of real.inputs, once the user has confirmed it", "", {}},
         {"inference",
          "classifies the workload's images with a neural network, one at a time",
          "He, Zhang, Ren, Sun, CVPR 2016 (ResNet-18)",
@@ -55,7 +57,7 @@ std::string resolvePath(const std::string& path, const std::string& baseFolder) 
 }
 
 // Returns the file that names the classes; empty if there is none.
-Result<std::string> findLabels(const Params& params, const KernelSetup& setup, const std::string& model, InferenceParts& parts) {
+Result<std::string> findLabels(const Params& params, const KernelSetup& setup, const std::string& model, std::string_view bytes, InferenceParts& parts) {
     std::vector<std::string> files;
     if (params.text("labels") != "none") files = {resolvePath(params.text("labels"), setup.baseFolder)};
     if (!params.isGiven("labels") && !model.empty()) files = {fileBesideModel(model, "config.json"), fileBesideModel(model, "labels.txt")};
@@ -68,6 +70,8 @@ Result<std::string> findLabels(const Params& params, const KernelSetup& setup, c
         }
         if (params.isGiven("labels")) return names ? Error{file, {}, Message("it has no list of labels")} : names.error();
     }
+    if (!params.isGiven("labels")) parts.labelNames = labelsOfMetadata(onnxMetadata(bytes, "names"));
+    if (!parts.labelNames.empty()) return model;
     for (int digit = 0; digit < 10 && params.text("model") == "digits"; ++digit) parts.labelNames.push_back(std::to_string(digit));
     return std::string();
 }
@@ -79,13 +83,23 @@ Status chooseNetwork(const Params& params, const KernelSetup& setup, InferencePa
     const std::string path = isBuiltIn ? std::string() : resolvePath(model == "resnet18" ? weights : model, setup.baseFolder);
     Result<std::string> bytes = !isBuiltIn ? readWholeFile(path, kMaxModelFile) : model == "digits" ? std::string(embeddedDigitsModel()) : seededResnet18(setup.seed);
     if (!bytes) return bytes.error();
-    const Result<StatedPreprocessing> stated = statedPreprocessing(params, isBuiltIn ? std::string() : fileBesideModel(path, "preprocessor_config.json"));
+    Result<StatedPreprocessing> stated = statedPreprocessing(params, isBuiltIn ? std::string() : fileBesideModel(path, "preprocessor_config.json"));
     if (!stated) return stated.error();
-    const Result<std::string> labels = findLabels(params, setup, path, parts);
+    // Ultralytics states the task in the metadata, and its classifiers take no normalisation (DEFAULT_MEAN in its data/augment.py).
+    const std::string task = onnxMetadata(*bytes, "names").empty() ? "" : onnxMetadata(*bytes, "task");
+    if (task == "classify" && !stated->values.contains("mean") && !stated->values.contains("deviation")) {
+        stated->values.insert({{"mean", "0"}, {"deviation", "1"}});
+        stated->notes.push_back(Message("The mean and the deviation are those of Ultralytics, whose metadata the model has."));
+    }
+    const Result<std::string> labels = findLabels(params, setup, path, *bytes, parts);
     if (!labels) return labels.error();
     Result<NeuralNetwork> network = onnxNetwork(std::move(*bytes), path, *stated, parts.labelNames.size());
     if (!network) return network.error().in(path);
     parts.network = std::move(*network);
+    // The types are those of Hugging Face's transformers (postprocess in its pipelines/image_classification.py and text_classification.py).
+    const std::string problem = isBuiltIn ? "" : problemTypeOf(path);
+    if (problem == "regression") parts.network.classes = 0;
+    parts.network.isMultiLabel = problem == "multi_label_classification";
 
     const std::size_t classes = parts.network.classes;
     if (model == "digits")
@@ -93,8 +107,12 @@ Status chooseNetwork(const Params& params, const KernelSetup& setup, InferencePa
     else if (isBuiltIn)
         parts.notes.push_back(Message("ResNet-18 runs with seeded weights: its cost is real, its labels mean nothing."));
     else
-        parts.notes.push_back(Message("%1 runs %2: %3 million parameters, %select{%5 classes, whose scores get softmax|%5 classes, whose scores are probabilities|no classifier, so it is only timed}4.",
-                                      {parts.network.engine, path, formatNumber(static_cast<double>(parts.network.parameters) / 1e6, 4), classes == 0 ? 2 : parts.network.givesProbabilities ? 1 : 0, classes}));
+        parts.notes.push_back(Message("%1 runs %2: %3 million parameters, %select{%5 classes, whose scores get softmax|%5 classes, whose scores are probabilities|no classifier, so it is only timed|%5 classes, whose scores get a sigmoid}4.",
+                                      {parts.network.engine, path, formatNumber(static_cast<double>(parts.network.parameters) / 1e6, 4), classes == 0 ? 2 : parts.network.givesProbabilities ? 1 : parts.network.isMultiLabel ? 3 : 0, classes}));
+    if (classes > 0 && parts.network.isMultiLabel)
+        parts.notes.push_back(Message("Its config.json says that an image may have several labels; only the likeliest is shown."));
+    if (classes > 0 && !isBuiltIn && problem.empty() && !parts.network.guessedOutput.empty())
+        parts.notes.push_back(Message("Assumed: the numbers of the output '%1' are scores of classes. If they are not, the labels mean nothing, but the times hold.", {parts.network.guessedOutput}));
     if (!isBuiltIn || !stated->values.empty())
         for (Message& note : preprocessingNotes(parts.network.preprocessing, *stated)) parts.notes.push_back(std::move(note));
     if (labels->empty() || (classes == 0 && !params.isGiven("labels"))) return Done{};
@@ -159,6 +177,7 @@ Result<std::unique_ptr<Kernel>> makeKernel(const Spec& spec, const KernelSetup& 
     if (!params) return params.error();
     if ((*entry)->name == "spin") return spinKernel(setup, params->number("rate"), params->number("limit"));
     if ((*entry)->name == "matrix") return matrixKernel(setup, params->number("limit"));
+    if ((*entry)->name == "command") return commandKernel(setup);
     try {
         return makeInferenceKernel(*params, setup);
     } catch (const std::exception& e) {  // out of memory for a large model

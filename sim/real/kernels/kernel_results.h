@@ -24,18 +24,28 @@ struct ImageTimes {
     double bytes = 0;                        // of the files
     std::uint64_t decoded = 0, inferred = 0;
     double tensorBytes = 0;
+    double waited = 0;  // s of `read` in which the thread did not compute
 
     void operator+=(const ImageTimes& more) {
-        *this = {read + more.read, decode + more.decode, infer + more.infer, bytes + more.bytes, decoded + more.decoded, inferred + more.inferred, tensorBytes + more.tensorBytes};
+        *this = {read + more.read, decode + more.decode, infer + more.infer, bytes + more.bytes, decoded + more.decoded, inferred + more.inferred, tensorBytes + more.tensorBytes, waited + more.waited};
     }
     // Of one image.
     [[nodiscard]] ImageTimes mean() const {
         const double files = static_cast<double>(decoded > 0 ? decoded : 1);
-        return {read / files, decode / files, infer / static_cast<double>(inferred > 0 ? inferred : 1), bytes / files, 1, 1, tensorBytes / files};
+        return {read / files, decode / files, infer / static_cast<double>(inferred > 0 ? inferred : 1), bytes / files, 1, 1, tensorBytes / files, waited / files};
     }
 };
 
-// An image that cannot be read gets no answer, and stops nothing.
+// One run of a command or a function on one input.
+struct ItemRun {
+    std::uint32_t item = 0;
+    double elapsed = 0, processor = 0;  // s
+    double memory = 0;                  // B at its peak
+    bool failed = false;
+    bool isFromDisk = false;  // the input was not in the page cache
+};
+
+// An image that cannot be read, or an input on which a command fails. It gets no answer, and stops nothing.
 struct UnreadableImage {
     std::uint32_t item = 0;
     Message cause;
@@ -52,6 +62,7 @@ struct KernelResults {
     std::vector<std::string> files;           // ImageSet::files()
     ImageTimes times;
     Messages notes;  // Kernel::notes()
+    std::vector<ItemRun> runs;  // of a command, as they ended
 
     // Empty for a built-in image.
     [[nodiscard]] std::string fileOf(std::uint32_t item) const { return files.empty() ? std::string() : files[item % files.size()]; }

@@ -1,4 +1,6 @@
 // Files opened and dropped by real clicks: platforms, several at once, what cannot be opened, every reference file.
+#include <QPushButton>
+#include <QSpinBox>
 #include <functional>
 
 #include <QClipboard>
@@ -85,7 +87,34 @@ private slots:
         child<QAction>("planImages")->trigger();
         window_->findChild<QInputDialog*>()->accept();
         QCOMPARE(*std::get<Spec>(document().model().file->workload).find("images"), "1000000");
-        QVERIFY(modelSentence(*document().model().file, 1e9).english().starts_with("The times are those of m.onnx on 2 images"));
+        QVERIFY(measurementSentence(*document().model().file, 1e9, 1).english().starts_with("The times are those of m.onnx on 2 images"));
+        QVERIFY(window_->page().inherits("loom::PlanPage"));
+    }
+
+    void aFolderAndACommandEndInAPlan() {
+        QVERIFY(show() && QDir(folder_->path()).mkpath("texts"));
+        for (const char* name : {"texts/a.txt", "texts/b c.txt", "texts/d.txt"}) write(name, "?");
+        const QString log = folder_->filePath("starts");
+        const auto starts = [&] { return QFileInfo(log).size(); };
+        drop({folder_->filePath("texts")});
+        QVERIFY(waitUntil([&] { return child<QLineEdit>("commandLine") != nullptr; }));
+        child<QSpinBox>("commandWorkers")->setValue(1);
+        QTest::keyClicks(child<QLineEdit>("commandLine"), "cat {} >> " + log);
+        QTest::mouseClick(child<QPushButton>("measureCommand"), Qt::LeftButton);
+        QVERIFY(waitUntil([&] { return child<QLabel>("commandResult")->text().startsWith("3 inputs take about"); }));
+        QTest::mouseClick(child<QPushButton>("commandAnswers"), Qt::LeftButton);
+        QVERIFY(waitUntil([&] { return window_->ready() && child<QAction>("planImages")->isVisible(); }));
+
+        child<QAction>("measure")->trigger();
+        QCOMPARE(starts(), 3);
+        QVERIFY(!studio().real().running());
+        QTest::mouseClick(child<QPushButton>("commandRun"), Qt::LeftButton);
+        QVERIFY(waitUntil([&] { return studio().real().measured() != nullptr; }));
+        QCOMPARE(starts(), 6);
+
+        child<QAction>("planImages")->trigger();
+        window_->findChild<QInputDialog*>()->accept();
+        QCOMPARE(*std::get<Spec>(document().model().file->workload).find("items"), "1000000");
         QVERIFY(window_->page().inherits("loom::PlanPage"));
     }
 

@@ -109,6 +109,26 @@ private slots:
         QCOMPARE(window_->page().geometry().translated(window_->pages().pos()), before);
     }
 
+    void aRealRunCanBeFollowedBeforeItsTasksEnd() {
+        ScenarioFile file = *document().effective();
+        file.workload = parseSpec("image-recognition[images=1000000,partitions=2]").value();
+        studio().adopt(std::make_shared<const ScenarioFile>(file), {});
+        QVERIFY(waitForRun());
+        studio().real().start({.anyLength = true, .isWatched = true});
+        QVERIFY(test::waitUntil([&] { return studio().view().run()->world == WorldKind::real; }));
+        QTRY_VERIFY(window_->page().sentence().text.contains(QLocale().toString(1'000'000) + " image"));
+        QTRY_VERIFY(throughput()->twinRowCount() > 0 && throughput()->twinCell(throughput()->twinRowCount() - 1, 1).text != "0");
+        const auto* timeline = window_->page().view("timeline")->findChild<TimeCanvas*>();
+        QVERIFY(timeline != nullptr);
+        const auto runsNow = [&] {
+            const Time recorded = studio().view().run()->trace->end(), now = studio().view().end();
+            const QPointF place = timeline->position(0, Time::fromSeconds((recorded + now).seconds() / 2));
+            return (now - recorded).seconds() > 0.5 && timeline->at(place).task().valid();
+        };
+        QTRY_VERIFY(runsNow());
+        studio().real().stop();
+    }
+
     void oneClickRecognisesTheDigits() {
         const Model before = document().model();
         QVERIFY(!measured()->isVisible());

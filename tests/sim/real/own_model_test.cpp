@@ -6,7 +6,10 @@
 #include <filesystem>
 #include <utility>
 
+#include "core/scenario/workload/measured_model.h"
+#include "sim/real/image_job.h"
 #include "sim/real/kernels/engines.h"
+#include "sim/real/kernels/image_feed.h"
 #include "sim/real/kernels/image_file.h"
 #include "sim/real/kernels/model_files.h"
 #include "tests/sim/real/real_support.h"
@@ -69,6 +72,68 @@ TEST_F(OwnModel, ThatIsNoClassifierGetsNoLabel) {
     EXPECT_EQ(answerOf({.operators = {"Flatten"}}).label, -1) << "192 numbers";
     folder_.write("names.txt", "red\ngreen\nblue\n");
     EXPECT_EQ(answerOf({.output = "image_embeds"}, ",labels=names.txt").label, 1);
+}
+
+TEST_F(OwnModel, IsMarkedIfOnlyItsShapeSaysThatItClassifies) {
+    EXPECT_EQ(answerOf({.output = "yaw_pitch_roll"}).label, -1);
+    EXPECT_EQ(answerOf({.output = "y"}).label, 1);
+    EXPECT_THAT(notes_, HasSubstr("Assumed: the numbers of the output 'y' are scores of classes."));
+    answerOf({.output = "logits"});
+    EXPECT_THAT(notes_, testing::Not(HasSubstr("Assumed: the numbers")));
+}
+
+TEST_F(OwnModel, FollowsItsProblemType) {
+    folder_.write("config.json", R"({"problem_type": "multi_label_classification"})");
+    EXPECT_NEAR(answerOf({}, ",mean=0,deviation=0.5").score, 1 / (1 + std::exp(-2)), 1e-5);
+    EXPECT_THAT(notes_, HasSubstr("whose scores get a sigmoid"));
+    folder_.write("config.json", R"({"problem_type": "regression", "id2label": {"0": "a", "1": "b", "2": "c"}})");
+    EXPECT_EQ(answerOf({.output = "logits"}).label, -1);
+}
+
+TEST_F(OwnModel, HasTheLabelsOfItsMetadata) {
+    const test::SmallModel model{.metadata = {{"names", R"({1: "lady's 2", 0: 'a: \'b\'', 2: 'c'})"}, {"task", "classify"}}};
+    EXPECT_THAT((*kernelFor(model))->labelNames(), ElementsAre("a: 'b'", "lady's 2", "c"));
+    EXPECT_THAT((*kernelFor(model, ",labels=none"))->labelNames(), ElementsAre());
+    answerOf(model);
+    EXPECT_THAT(notes_, HasSubstr("mean 0 0 0, deviation 1 1 1"));
+    EXPECT_THAT(labelsOfMetadata("['a', 'b']"), ElementsAre("a", "b"));
+    EXPECT_THAT(labelsOfMetadata("{0: 'a"), ElementsAre());
+}
+
+TEST_F(OwnModel, NamesTheSettingsThatAreNotFollowed) {
+    EXPECT_THAT(stepsOf(R"({"size": 32, "keep_aspect_ratio": true, "size_divisor": 8, "crop_pct": 0.9, "do_pad": false})"),
+                HasSubstr("not followed exactly: keep_aspect_ratio, size_divisor, crop_pct."));
+    EXPECT_THAT(stepsOf(R"({"size": {"shortest_edge": 32}})"), HasSubstr("not followed exactly: size."));
+    EXPECT_THAT(stepsOf(R"({"do_resize": false})"), HasSubstr("not followed exactly: do_resize."));
+    EXPECT_THAT(stepsOf(R"({"data_config": {"crop_mode": "squash"}})"), HasSubstr("not followed exactly: crop_mode."));
+}
+
+TEST_F(OwnModel, IsNotPlannedWithTheWaitForTheDisk) {
+    const ScenarioFile job = imageJob({.kernel = {"inference", {}}, .images = (folder_.path() / "images").string()}).value();
+    const ScenarioPtr scenario = resolveScenario(job).value();
+    const ImageTimes cached{.read = 0.001, .decode = 0.004, .infer = 0.01, .decoded = 1, .inferred = 1};
+    ImageTimes cold = cached;
+    cold.read += cold.waited = 0.02;
+    const ScenarioFile planned = withMeasuredTimes(*scenario, cold, 1);
+    EXPECT_EQ(*std::get<Spec>(planned.workload).find("load-work"), "5 Mflop");
+    EXPECT_THAT(planned.of<MeasuredModel>().computer, HasSubstr("without the 20 ms"));
+    EXPECT_THAT(imageTimesSentence(cold).english(), HasSubstr("20 ms is waiting for the disk"));
+    EXPECT_THAT(imageTimesSentence(cached).english(), testing::Not(HasSubstr("waiting")));
+}
+
+TEST(InferenceKernel, ReadsMostImagesWhileItClassifies) {
+    ScenarioFile file;
+    file.platform = Spec{"star", {}};
+    file.workload = Spec{"image-recognition", {{"images", "200"}, {"partitions", "1"}}};
+    const auto feed = std::make_shared<ImageFeed>();
+    const auto kernel = test::kernelFrom("inference", {resolveScenario(file).value()->graph, "", "", 1, 1, feed}).value();
+    const auto worker = kernel->makeWorker();
+    const std::atomic<bool> cancelled{false};
+    feed->startClock();
+    EXPECT_EQ(worker->run(TaskId(0), cancelled).times.decoded, 16U);
+    EXPECT_EQ(worker->run(TaskId(1), cancelled).times.decoded, 184U);
+    // All 200 images lie in the first window, which is a tenth of the time.
+    EXPECT_DOUBLE_EQ(feed->throughput(10'000).value.at(1), 0.2);
 }
 
 TEST_F(OwnModel, GetsItsImageAsStated) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "app/cli/cli_feature.h"
+#include "app/cli/command_help.h"
 #include "app/cli/common/arguments.h"
 #include "app/cli/common/input.h"
 #include "app/cli/common/output.h"
@@ -129,6 +130,7 @@ int runPlanCommand(PlanCommandOptions& options) {
     }
     PlanInput input = options.input;
     input.overrides.imports = opened.imports;
+    input.namesPlatform = opened.named.platform;
     if (const Message warning = assumeSurroundingsOfLog(input, options.vary, Progress()); !warning.empty())
         reportWarning(warning);
     input.overrides.variesCores = input.overrides.keepsFastestNodes = true;
@@ -232,6 +234,12 @@ CommandAction declarePlan(CLI::App& command) {
                                                              : "Training a transformer");
     }
     callEach(commandPlanners(), &CommandPlanner::addOptions, command, options);
+    groupOptions(command, "Purchases and pods", {"--growth", "--horizon", "--today", "--pods"});
+    groupOptions(command, "Logs and recorded runs", {"--fit", "--fit-share", "--fit-fixed", "--also"});
+    groupOptions(
+        command, "Output",
+        {"--keep", "--keep-as", "--report", "--lang", "--shards", "--no-assumptions", "--verbose", "--all", "--json", "--csv"});
+    groupOptions(command, "Threads and several computers", {"--jobs", "--shard", "--results"});
     command.footer(
         "Without --goal it answers the question saved in the scenario, or else a default one. A recorded log is replayed first.\n"
         "Ctrl+C stops and prints the answer so far. Exit status: 0 the goals can be met; 1 they cannot, or it was interrupted.");

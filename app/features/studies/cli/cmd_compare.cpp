@@ -212,7 +212,7 @@ CommandAction declareCompare(CLI::App& command) {
     addText(command, "--platforms,--platform", options.platforms, "comma-separated platforms; every input runs on each");
     addCurveOptions(command, options.curves);
     addText(command, "--baseline", options.curves.baseline,
-            "the scheduler by whose results those are divided, or 'none' (default: the first, if there are several inputs)");
+            "show results as ratios to this scheduler's, or 'none' (default: the first, if there are several inputs)");
     command.footer(std::string(kWhichStudy) +
                    "All schedulers of a case see the same random numbers. Several cases (inputs, platforms, networks, seeds) are\n"
                    "summarised by mean ranks with the Nemenyi test, ratios to the best and to the lower bound, wins, paired\n"

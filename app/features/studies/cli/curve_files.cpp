@@ -16,8 +16,8 @@ CurveRequest CurveOptions::request() const { return {wordsOfList(labels), baseli
 
 void addCurveOptions(CLI::App& command, CurveOptions& options) {
     addText(command, "--figure", options.figure, "draw the comparison of the schedulers into this SVG file");
-    addText(command, "--latex", options.latex, "write it into this file as LaTeX tables, with Friedman's and Wilcoxon's tests");
-    addText(command, "--labels", options.labels, "comma-separated names of the schedulers for that figure and those tables");
+    addText(command, "--latex", options.latex, "write the comparison into this LaTeX file, with Friedman's and Wilcoxon's tests");
+    addText(command, "--labels", options.labels, "comma-separated names of the schedulers for --figure and --latex");
 }
 
 Status prepareCurves(const CurveOptions& options, std::span<const SweepPlan> plans, std::span<const std::string> inputs,

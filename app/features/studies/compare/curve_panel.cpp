@@ -67,11 +67,11 @@ std::map<double, ScenarioFile> variantsAlong(const Scenario& scenario, CurveAxis
     return variants;
 }
 
-// A scheduler has the colour that it has in the figures of the command line.
-std::size_t seriesOfPane(const Comparison& comparison, std::size_t pane) {
+// By pane. A scheduler has the colour that it has in the figures of the command line.
+std::vector<std::size_t> seriesOfPanes(const Comparison& comparison) {
     std::vector<Spec> schedulers;
     for (const auto& side : comparison.sides()) schedulers.push_back(side->scheduler);
-    return seriesOfSchedulers(schedulers)[pane];
+    return seriesOfSchedulers(schedulers);
 }
 
 void showCurves(DrawnChart& chart, const QString& title, const QString& axis, const SchedulerCurves& curves) {
@@ -170,11 +170,12 @@ void CurvePanel::sweep() {
     SchedulerCurves chart{{}, comparison_->metric()};
     std::vector<CompareEntrant> entrants;
     Time until;
+    const std::vector<std::size_t> series = seriesOfPanes(*comparison_);
     for (const std::size_t pane : comparison_->ranked())
         if (const CompareSide& side = *comparison_->sides()[pane]; side.serial < 0 && !side.isManual) {
             entrants.push_back(side);
-            chart.curves.push_back({comparison_->nameOf(side).toStdString(), seriesOfPane(*comparison_, pane),
-                                    known_[{axis, side.scheduler.text()}]});
+            chart.curves.push_back(
+                {comparison_->nameOf(side).toStdString(), series[pane], known_[{axis, side.scheduler.text()}]});
             until = std::max(until, Time::fromSeconds(kLongestRun * side.seconds()));
         }
     if (entrants.empty() || scenario->graph->taskCount() == 0) return;
@@ -190,7 +191,8 @@ void CurvePanel::sweep() {
                 file.until = std::min(file.until, until);
                 const double arrivalFactor = axis == CurveAxis::load && hasScalableArrivals(*scenario) ? x : 1;
                 const MetricValues found =
-                    simulatedValues(entrants[each].appliedTo(file), *scenario, {chart.metric.name}, control, arrivalFactor);
+                    simulatedValues(entrants[each].appliedTo(file), *scenario, {chart.metric.name}, control, arrivalFactor)
+                        .values;
                 if (found.front()) points.push_back({x, found.front()->value});
             }
             post([this, chart, axis, points, entrant = entrants[each]] {
@@ -238,12 +240,11 @@ void CurvePanel::showFront() {
 
 QString showDistribution(const Comparison& comparison, DrawnChart& chart) {
     SchedulerCurves spread{{.ticks = {{0, "0 %"}, {50, "50 %"}, {100, "100 %"}}, .hasMarkers = false}, comparison.spreadMetric()};
+    const std::vector<std::size_t> series = seriesOfPanes(comparison);
     for (const std::size_t pane : comparison.ranked())
         if (const CompareSide& side = *comparison.sides()[pane]; !side.percentiles.empty()) {
             picture::Path& points =
-                spread.curves
-                    .emplace_back(SchedulerCurves::Curve{comparison.nameOf(side).toStdString(), seriesOfPane(comparison, pane)})
-                    .points;
+                spread.curves.emplace_back(SchedulerCurves::Curve{comparison.nameOf(side).toStdString(), series[pane]}).points;
             for (const double value : side.percentiles) points.push_back({static_cast<double>(points.size()), value});
         }
     if (spread.curves.empty()) {

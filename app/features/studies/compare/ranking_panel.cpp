@@ -20,8 +20,6 @@
 #include "app/views/form/scrolled.h"
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
-#include "core/features/schedulers/rented/deadline_report.h"
-#include "core/features/schedulers/rented/renting_schedulers.h"
 #include "core/features/studies/tournament.h"
 #include "sim/features/studies/study/rivals.h"
 
@@ -146,13 +144,10 @@ void RankingPanel::simulateMissing() {
             for (std::size_t place = 0; place < rivals.size() && !control.progress.cancelled(); ++place) {
                 const Row& row = rivals[place];
                 if (row.value || !row.failure.isEmpty() || searchesPlans(row.choice) != searches) continue;
-                std::vector<std::string> asked = metrics;
-                if (hasConstraints(*scenario) || rentsNodes(row.choice.name)) asked.emplace_back(kConstraintsMetric);
-                MetricValues found =
-                    simulatedValues(CompareEntrant{row.choice}.appliedTo(scenario->file), *scenario, asked, control);
-                const bool isBroken = asked.size() > metrics.size() && found.back() && found.back()->value == 0;
-                found.resize(metrics.size(), Error{});
-                post([this, place, knows = isClairvoyant(*scenario, row.choice), found, isBroken] {
+                RunValues run =
+                    simulatedValues(CompareEntrant{row.choice}.appliedTo(scenario->file), *scenario, metrics, control);
+                post([this, place, knows = isClairvoyant(*scenario, row.choice), found = std::move(run.values),
+                      isBroken = run.isBroken] {
                     rivals_[place].isBroken = isBroken;
                     if (found.front())
                         rivals_[place].value = found.front()->value;

@@ -36,9 +36,7 @@ Result<ScenarioPtr> withFasterArrivals(const Scenario& scenario, double factor) 
     Result<TaskGraph> graph = withChangedTasks(
         *scenario.graph, [&](TaskId, TaskAttributes& task) { task.release = first + (task.release - first) / factor; });
     if (!graph) return graph.error();
-    const auto faster = std::make_shared<Scenario>(scenario);
-    faster->graph = std::make_shared<const TaskGraph>(std::move(*graph));
-    return ScenarioPtr(faster);
+    return ScenarioPtr(withGraph(scenario, std::move(*graph)));
 }
 
 // Sets `spread` to their quantity.
@@ -91,16 +89,18 @@ RunValues runValuesOf(const Run& run, const std::vector<std::string>& metrics) {
 // The feature that makes requests has also planned with their times.
 bool hasScalableArrivals(const Scenario& scenario) { return scenario.work.kind == WorkKind::jobs && scenario.members.empty(); }
 
-MetricValues simulatedValues(ScenarioFile file, const Scenario& like, const std::vector<std::string>& metrics,
-                             RunControl& control, double arrivalFactor) {
-    const auto lacking = [&](const Error& error) { return MetricValues(metrics.size(), error); };
+RunValues simulatedValues(ScenarioFile file, const Scenario& like, const std::vector<std::string>& metrics, RunControl& control,
+                          double arrivalFactor) {
+    const auto lacking = [&](const Error& error) { return RunValues{MetricValues(metrics.size(), error)}; };
     Result<ScenarioPtr> scenario = resolveScenario(std::move(file), like);
     if (scenario && arrivalFactor != 1) scenario = withFasterArrivals(**scenario, arrivalFactor);
     if (!scenario) return lacking(scenario.error());
-    const RecordDetail detail = metrics.size() > 1 ? RecordDetail::full : detailToMeasure(**scenario, metrics.front());
+    RecordDetail detail = metrics.size() > 1 ? RecordDetail::full : detailToMeasure(**scenario, metrics.front());
+    if (hasConstraints(**scenario)) detail = std::min(detail, detailToMeasure(**scenario, kConstraintsMetric));
     const Result<MeasuredRun> run = simulateMeasured(*scenario, control, detail, baselineFor(metrics));
     if (!run) return lacking(run.error());
-    return run->run->complete() ? finiteValuesOf(run->measures, metrics) : lacking(failure(run->run->failure));
+    if (!run->run->complete()) return lacking(failure(run->run->failure));
+    return {.values = finiteValuesOf(run->measures, metrics), .isBroken = breaksConstraints(run->measures)};
 }
 
 }  // namespace loom

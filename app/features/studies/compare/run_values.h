@@ -29,7 +29,8 @@ RunValues runValuesOf(const Run& run, const std::vector<std::string>& metrics);
 // Whether the work is one queue of jobs, whose load follows from their times of arrival.
 bool hasScalableArrivals(const Scenario& scenario);
 // Simulates the file, which shares with `like` what is the same. The jobs arrive `arrivalFactor` times as fast.
-MetricValues simulatedValues(ScenarioFile file, const Scenario& like, const std::vector<std::string>& metrics,
-                             RunControl& control, double arrivalFactor = 1);
+// Sets only `values` and `isBroken`.
+RunValues simulatedValues(ScenarioFile file, const Scenario& like, const std::vector<std::string>& metrics, RunControl& control,
+                          double arrivalFactor = 1);
 
 }  // namespace loom

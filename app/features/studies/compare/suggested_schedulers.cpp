@@ -35,7 +35,8 @@ void suggestSchedulers(WatchPage& page, QObject* owner) {
             for (const Spec& rival : rivals) {
                 if (control.progress.cancelled()) break;
                 const Result<MeasureValue> found =
-                    simulatedValues(CompareEntrant{rival}.appliedTo(scenario->file), *scenario, {metric.name}, control).front();
+                    simulatedValues(CompareEntrant{rival}.appliedTo(scenario->file), *scenario, {metric.name}, control)
+                        .values.front();
                 post([show, rival, result = found ? metric.text(found->value) : "–"] { show(rival, result); });
             }
             return BackgroundJob::Action();

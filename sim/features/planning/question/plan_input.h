@@ -13,7 +13,8 @@ namespace loom {
 struct PlanInput {
     std::string name{};  // a file or a generator's text; may be empty
     Overrides overrides{};
-    bool assumesSize = false;  // see assumeLeastSize()
+    bool assumesSize = false;    // see assumeLeastSize()
+    bool namesPlatform = false;  // the scenario has the key "platform", even if that equals the default
 
     // "clusterloom", "run" and the name, or else "SCENARIO".
     [[nodiscard]] std::vector<std::string> runWords() const;

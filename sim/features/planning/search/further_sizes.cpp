@@ -82,6 +82,10 @@ public:
         if (leader == 0 && !(question_.choosesKinds() && subject_.isJobQueue))
             add(subject_.isCostly() ? std::max(fewest(), std::floor(sizes_.front() / step_ / 2) * step_) : fewest());
         if (largerMayBeBetter && !ofCost && sizes_[leader] < largest()) add(std::min(2 * sizes_[leader], largest()));
+        // The size that also meets the deadline at the far end of a sample's range.
+        if (const ModelError& error = subject_.errorOfEnd;
+            more_.empty() && error.isKnown() && error.ratios.empty() && question_.limitsEnd())
+            add(std::min(std::ceil(error.factor * sizes_[leader]), largest()));
         if (more_.empty() && ofCost && objective->name == kPlanCost) addCheaperSizes(cells_[leader]);
         // Whether a job stays within a budget jumps with its waves of tasks too.
         const auto isNoTime = [](const PlanGoal& goal) { return !goal.measure.isTime(); };

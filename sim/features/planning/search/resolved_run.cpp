@@ -23,9 +23,7 @@ Result<ScenarioPtr> withDenserArrivals(const Scenario& scenario, double load) {
     }
     Result<TaskGraph> graph = builder.build();
     if (!graph) return graph.error();
-    auto denser = std::make_shared<Scenario>(scenario);
-    denser->graph = std::make_shared<const TaskGraph>(std::move(*graph));
-    return ScenarioPtr(std::move(denser));
+    return ScenarioPtr(withGraph(scenario, std::move(*graph)));
 }
 
 ScenarioChange changeOfSetting(const Setting& setting) {

@@ -246,10 +246,13 @@ RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject) {
         bounds.coreLoad = std::max(bounds.coreLoad, (1 - 1e-6) * bounds.work / period);
     double share = availableShareOf(scenario, commonWidthOf(*scenario.graph));
     // Cores also stay idle where a node runs out of memory or devices first. Those may be the cores that are not usable anyway.
-    if (const double seconds =
-            bounds.coreLoad > 0 && hasOneSource(scenario.file) ? resourceBound(*scenario.graph, *scenario.platform) : 0;
-        bounds.work > 0 && seconds > (1 + 1e-6) * bounds.work)
-        share = std::min(share, bounds.work / seconds * availableShareOf(scenario, 0) / scenario.file.batch.usable);
+    const ResourceBound scarce =
+        bounds.coreLoad > 0 && hasOneSource(scenario.file) ? resourceBound(*scenario.graph, *scenario.platform) : ResourceBound{};
+    if (bounds.work > 0 && scarce.seconds > (1 + 1e-6) * bounds.work) {
+        const double filled = bounds.work / scarce.seconds * availableShareOf(scenario, 0) / scenario.file.batch.usable;
+        if (filled < (1 - 1e-6) * share) bounds.resource = scarce.resource;
+        share = std::min(share, filled);
+    }
     bounds.coreLoad *= slowdownIn(measures.run()) / share;
     if (period > 0) bounds.linkLoad = bounds.link.seconds / period;
     return bounds;

@@ -16,9 +16,10 @@ namespace loom {
 struct RunBounds {
     double work = 0;  // s that all cores need for all tasks
     double coreLoad = 0, linkLoad = 0;
-    LinkLoad link{};           // empty unless a link may need longer than the run or its arrivals took
-    double sharedTime = 0;     // s that the run takes at least if it was faster than that link allows; else 0
-    Message systemOverload{};  // see SystemPlan::overload()
+    std::uint32_t resource = 0;  // what limits `coreLoad`, as in ResourceBound
+    LinkLoad link{};             // empty unless a link may need longer than the run or its arrivals took
+    double sharedTime = 0;       // s that the run takes at least if it was faster than that link allows; else 0
+    Message systemOverload{};    // see SystemPlan::overload()
 
     // The backlog grows for as long as the load lasts.
     [[nodiscard]] bool isOverloaded() const { return coreLoad >= 1 || linkLoad > 1 || !systemOverload.empty(); }
@@ -26,8 +27,8 @@ struct RunBounds {
 
 template <class Fields>
 void listFields(Fields& fields, RunBounds& bounds) {
-    fields(bounds.work, bounds.coreLoad, bounds.linkLoad, bounds.link.name, bounds.link.bytes, bounds.link.seconds,
-           bounds.sharedTime, bounds.systemOverload);
+    fields(bounds.work, bounds.coreLoad, bounds.linkLoad, bounds.resource, bounds.link.name, bounds.link.bytes,
+           bounds.link.seconds, bounds.sharedTime, bounds.systemOverload);
 }
 
 // The s on one link beyond which its sharing must be simulated.

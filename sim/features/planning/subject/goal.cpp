@@ -166,7 +166,7 @@ Result<PlanMeasure> planMeasureOf(std::string_view word, const PlanSubject& subj
     if (measure->isMonthlyCost() && !subject.isSteadyLoad)
         return failure("a plan has a monthly cost only for requests of devices, streams and job queues; use 'cost'");
     measure->error = errorOfLog(subject, measure->name);
-    if (measure->isEnd() && !subject.errorOfEnd.ratios.empty()) measure->error = subject.errorOfEnd;
+    if (measure->isEnd() && subject.errorOfEnd != ModelError()) measure->error = subject.errorOfEnd;
     if (measure->isEnd() && subject.scenario != nullptr && subject.scenario->system != nullptr)
         measure->error = {.factor = subject.scenario->system->errorFactor, .ratios = subject.errorOfEnd.ratios};
     return measure;
@@ -240,8 +240,16 @@ Result<PlanGoal> parsePlanGoal(std::string_view typed, const PlanSubject& subjec
     const bool ofMoney = measure->isCost() || measure->unit == MeasureUnit::money;
     const Result<double> limit = ofMoney ? parseCostLimit(right, currency) : parseMeasureLimit(right, measure->unit);
     if (!limit) return limit.error();
-    goal.limit = *limit;
+    // Simulated times are whole nanoseconds, so the rounding of another unit must not put a limit just below one.
+    goal.limit = measure->isTime() && *limit > 1e-3 && *limit < 1e6 ? Time::fromSeconds(*limit).seconds() : *limit;
     return goal;
+}
+
+std::string finishTimeText(WallTime begins, double seconds) {
+    if (seconds <= kSecondsInDay) return clockFace(begins.plus(seconds));
+    // Without a date, a day of the week would not tell which week is meant.
+    if (!begins.dated && seconds >= 7 * kSecondsInDay) return formatDuration(seconds);
+    return formatWallTime(begins.plus(std::ceil(seconds / 60) * 60));
 }
 
 std::string clockFace(WallTime time) {

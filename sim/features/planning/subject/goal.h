@@ -54,6 +54,8 @@ Result<PlanGoal> withDueTime(PlanGoal goal, const DueTime& due, std::optional<Wa
 
 // "6:00", without a leading zero and without seconds.
 std::string clockFace(WallTime time);
+// When work ends that takes so long.
+std::string finishTimeText(WallTime begins, double seconds);
 // The same of a deadline, in s from `begins`; empty where it is more than a day away or no whole minute.
 std::string clockOfDeadline(WallTime begins, double deadline);
 

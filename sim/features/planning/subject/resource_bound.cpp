@@ -57,11 +57,11 @@ void divideByScarcest(NodePlaces& kind, const SecondsByDemand& work) {
 
 }  // namespace
 
-double resourceBound(const TaskGraph& graph, const Platform& platform) {
+ResourceBound resourceBound(const TaskGraph& graph, const Platform& platform) {
     bool needsMore = false;
     for (std::size_t i = 0; i < graph.taskCount() && !needsMore; ++i)
         needsMore = graph.memory(TaskId(i)) > 0 || !graph.accelerator(TaskId(i)).empty();
-    if (!needsMore || platform.sharesCores()) return 0;
+    if (!needsMore || platform.sharesCores()) return {};
     const std::vector<Time> times = fastestTimes(graph, platform, Pace::highest);
     SecondsByDemand work;
     for (std::size_t i = 0; i < graph.taskCount(); ++i)
@@ -78,12 +78,19 @@ double resourceBound(const TaskGraph& graph, const Platform& platform) {
     }
     std::vector<NodePlaces> kinds;
     for (const auto& [size, nodes] : nodesBySize) divideByScarcest(kinds.emplace_back(size, nodes), work);
-    double bound = std::max(timeOnPlaces(work, kinds, false), timeOnPlaces(work, kinds, true));
+    ResourceBound bound{std::max(timeOnPlaces(work, kinds, false), timeOnPlaces(work, kinds, true))};
+    // Of the kinds whose cores stay idle, the one with the most cores names the resource.
+    double mostCores = 0;
+    for (const NodePlaces& kind : kinds)
+        if (const double cores = kind.nodes * kind.size[0]; kind.resource > 0 && cores > mostCores) {
+            mostCores = cores;
+            bound.resource = static_cast<std::uint32_t>(kind.resource);
+        }
     // Where tasks differ much, the whole cluster's memory or devices may give the higher bound.
-    for (const std::size_t resource : {1UZ, 2UZ}) {
+    for (const std::uint32_t resource : {1U, 2U}) {
         for (NodePlaces& kind : kinds) kind = {kind.size, kind.nodes, kind.size[resource], resource};
         if (std::ranges::all_of(kinds, [](const NodePlaces& kind) { return std::isfinite(kind.places); }))
-            bound = std::max(bound, timeOnPlaces(work, kinds, false));
+            if (const double seconds = timeOnPlaces(work, kinds, false); seconds >= bound.seconds) bound = {seconds, resource};
     }
     return bound;
 }

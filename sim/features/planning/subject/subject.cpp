@@ -95,6 +95,11 @@ std::optional<Axis> statedAxisOf(const PlanSubject& subject) {
 
 bool systemPays(const Scenario& scenario) { return scenario.system != nullptr && !scenario.system->currency.empty(); }
 
+bool fitsPartitionsToCores(const ScenarioFile& file) {
+    const auto* workload = std::get_if<Spec>(&file.workload);
+    return workload != nullptr && workload->find("max-partitions") != nullptr && !file.of<MeasuredModel>().work.empty();
+}
+
 void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     if (measures.metrics().makespan > 0) subject.makespan = measures.metrics().makespan;
     subject.longestChain = measures.metrics().criticalPathSeconds;
@@ -102,6 +107,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     subject.ofPeople = asksPeople(*subject.file);
     subject.priced = !subject.file->billing.prices.empty() || systemPays(*subject.scenario);
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
+    if (hasMeasuredTimes(*subject.file)) subject.errorOfEnd.factor = 1 + subject.file->of<MeasuredModel>().error;
     subject.defaultGoals = defaultGoalsOf(measures);
     subject.isSteadyLoad = !subject.ofPeople && loadPeriodOf(measures).has_value();
     subject.isJobQueue = isPlannedByWaits(*subject.scenario);
@@ -109,10 +115,17 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     if (const auto* log = std::get_if<FileReference>(&subject.file->workload);
         log != nullptr && subject.isSteadyLoad && scenario.recordedMakespan)
         subject.recordedStretch = std::max({*scenario.recordedMakespan, areaBound(*scenario.graph, *scenario.platform),
-                                            resourceBound(*scenario.graph, *scenario.platform)}) /
+                                            resourceBound(*scenario.graph, *scenario.platform).seconds}) /
                                   (loadPeriodOf(measures).value_or(1) * log->assume.demand.total());
     if (scenario.system == nullptr && !subject.hasClients)
         subject.roomyNodes = nodesWithRoom(scenario, subject.cluster, subject.isMixed);
+    if (fitsPartitionsToCores(*subject.file)) {  // a larger cluster gets more and smaller partitions
+        double items = 1;
+        for (TaskId task(0); task.index() < scenario.graph->taskCount(); ++task.value)
+            items = std::max<double>(items, scenario.graph->itemCount(task));
+        subject.roomyNodes *= items;
+        subject.longestChain /= items;
+    }
     for (const std::string& name : measures.names())
         if (name.find('.') != std::string::npos)
             if (const Result<MeasureValue> figure = measures.value(name)) subject.partUnits[name] = figure->unit;
@@ -220,16 +233,14 @@ RunWord runWordOf(const PlanSubject& subject, std::optional<WallTime> begins) {
 
 PlanPoint completedPoint(const PlanSubject& subject, PlanPoint point) {
     constexpr const char* kPath = "workload.max-partitions";
-    const auto* workload = std::get_if<Spec>(&subject.file->workload);
-    const std::string* most = workload != nullptr ? workload->find("max-partitions") : nullptr;
-    if (most == nullptr || subject.file->of<MeasuredModel>().model.empty() || ranges::count(point, kPath, &Setting::path) > 0)
-        return point;
+    if (!fitsPartitionsToCores(*subject.file) || ranges::count(point, kPath, &Setting::path) > 0) return point;
+    const std::string* most = std::get<Spec>(subject.file->workload).find("max-partitions");
     const auto at = [&](const char* path, const char* other, double today) {
         return quantityAt(point, path, Dimension::number, quantityAt(point, other, Dimension::number, today));
     };
     const double cores =
         at(kClusterNodes, "platform.nodes", subject.cluster.nodes) * at(kClusterCores, "platform.cores", subject.cluster.cores);
-    if (const double waves = std::floor(settingNumber(*most) / cores); waves >= 1 && cores != subject.cores && !subject.isMixed)
+    if (const double waves = std::max(1.0, std::floor(settingNumber(*most) / cores)); cores != subject.cores && !subject.isMixed)
         point.push_back({kPath, settingText(waves * cores)});
     return point;
 }

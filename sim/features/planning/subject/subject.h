@@ -65,7 +65,7 @@ struct PlanSubject {
     std::shared_ptr<const LogRecord> record{};      // null: simulated waits need no correction, or none is known
     bool isRunFixed = false;                        // `run` is known not to depend on its seed
     std::shared_ptr<const LogLearning> learning{};  // null unless the record is known
-    ModelError errorOfEnd{};                        // by several Spark logs, or by the recorded runs of a job
+    ModelError errorOfEnd{};                        // by several Spark logs, the recorded runs of a job, or a sample
     Message misfit{};                               // where a recorded run and its simulation differ by more than 10 %
 
     // See waits/wait_causes.h. A planner finds it before the first simulation, and sets it; it may be null.

@@ -117,15 +117,6 @@ bool variesBatchRule(const std::string& axis) {
     return axis.starts_with("users.") || axis.starts_with("accounts.") || axis.starts_with("qos.") || axis.starts_with("queues.");
 }
 
-// A kept plan has written its platform in any case, and says by the key "today" whether that was stated.
-bool isPlatformStatedIn(const std::string& path) {
-    std::error_code failed;
-    if (!std::filesystem::is_regular_file(path, failed)) return false;
-    NamedKeys named;
-    const Result<ScenarioFile> file = loadScenarioFile(path, nullptr, &named);
-    return file && named.platform && !file->plan.contains("answer");
-}
-
 class ClusterSteps {
 public:
     ClusterSteps(const PlanRequest& request, PlanHost& host, ClusterStudy& study, const PlanListener& listener)
@@ -180,8 +171,9 @@ private:
         if (!subject) return subject.error().in(request_.input.name);
         subject->waits = study_.waits;
         subject->assumesCluster = subject->assumesCluster || study_.input.assumesSize;
+        // A kept plan has written its platform in any case, and says by the key "today" whether that was stated.
         subject->statesCluster = !request_.input.overrides.platform.empty() || request_.input.overrides.sets(kClusterNodes) ||
-                                 (!hasClusterToday(*subject) && isPlatformStatedIn(request_.input.name));
+                                 (!hasClusterToday(*subject) && study_.input.namesPlatform && !file->plan.contains("answer"));
         return subject;
     }
 

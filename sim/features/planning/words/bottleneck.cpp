@@ -103,8 +103,10 @@ Message overloadClause(const PlanOutcome& cell) {
     if (!bounds.systemOverload.empty()) return bounds.systemOverload;
     const bool ofCores = bounds.coreLoad >= 1;
     return Message(
-        "the backlog grows without end, as the offered load is %1 % of what %select{the link '%3' carries|the cores can do}2",
-        {formatNumber(100 * (ofCores ? bounds.coreLoad : bounds.linkLoad), 3), ofCores, bounds.link.name});
+        "the backlog grows without end, as the offered load is %1 % of what %select{the link '%3' carries|the cores can do|"
+        "the memory allows|the GPUs can do}2",
+        {formatNumber(100 * (ofCores ? bounds.coreLoad : bounds.linkLoad), 3), ofCores ? 1 + bounds.resource : 0U,
+         bounds.link.name});
 }
 
 Message remarkOnVerdict(const PlanResult& result, const PlanOutcome& cell, bool meetsShown) {

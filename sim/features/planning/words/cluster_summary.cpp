@@ -8,7 +8,6 @@
 #include "core/base/units.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/cluster_settings.h"
-#include "core/scenario/workload/measured_model.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/features/planning/subject/calibrate/log_record.h"
 #include "sim/features/planning/subject/default_question.h"
@@ -339,7 +338,7 @@ private:
                 sentences.push_back(Message("Keep %1.", {kept}));
         if (isMet && today_ == nullptr && subject_.isMixed && result_.answer().nodes > subject_.cluster.nodes)
             for (const Message& added : addedNodesSentences(subject_, result_.answer())) summary_.warnings.push_back(added);
-        sentences.push_back(modelSentence(*subject_.file, speedOfAnswer(result_)));
+        sentences.push_back(measuredJobSentence(result_));
         // The window opens a workflow under fifo, and the command line under heft.
         const bool leadsWithOrder = subject_.file->scheduler.name == "fifo" && hasWorkloadSource<FileReference>(*subject_.file) &&
                                     subject_.scenario->work.kind == WorkKind::graph && !subject_.scenario->report.replay;

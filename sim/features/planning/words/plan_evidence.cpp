@@ -9,12 +9,12 @@
 #include "core/features/jobs/schedule/job_limits.h"
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/scheduler_choice.h"
-#include "core/scenario/workload/measured_model.h"
 #include "core/systems/system.h"
 #include "sim/features/planning/subject/log_subject.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/words/advice.h"
 #include "sim/features/planning/words/node_phrases.h"
+#include "sim/features/planning/words/remarks.h"
 #include "sim/features/planning/words/wait_report.h"
 
 namespace loom {
@@ -111,10 +111,11 @@ Evidence evidenceOfLog(const LogLearning& log, const LogRecord& record) {
     return evidence;
 }
 
-Evidence evidenceOfSubject(const PlanSubject& subject, double speed) {
+Evidence evidenceOfSubject(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
     if (subject.learning) return evidenceOfLog(*subject.learning, *subject.record);
     Evidence evidence;
-    if (Message model = modelSentence(*subject.file, speed); !model.empty()) evidence.assumptions.push_back(std::move(model));
+    if (Message model = measuredJobSentence(result); !model.empty()) evidence.assumptions.push_back(std::move(model));
     if (subject.scenario->system == nullptr) return evidence;
     for (std::size_t i = 1; i < subject.errorOfEnd.ratios.size(); ++i) {
         const RecordedRatio& log = subject.errorOfEnd.ratios[i];
@@ -172,7 +173,7 @@ Messages rangeSentences(const PlanResult& result) {
 
 Evidence evidenceOf(const PlanResult& result) {
     const PlanSubject& subject = *result.question.subject;
-    Evidence own = evidenceOfSubject(subject, speedOfAnswer(result));
+    Evidence own = evidenceOfSubject(result);
     if (result.hasUnweighedAssumptions)
         own.assumptions.push_back(Message("Runs were not affordable for every assumption%hint{; --runs buys more}."));
     if (subject.scenario->system == nullptr || subject.scenario->system->errorFactor == 1) return own;

@@ -8,6 +8,7 @@
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/results/measures/measures.h"
+#include "sim/features/planning/subject/goal.h"
 #include "sim/features/planning/verdict/kept_answer.h"
 #include "sim/features/planning/words/purchase_summary.h"
 #include "sim/features/planning/words/sentence.h"
@@ -159,8 +160,7 @@ void PlanSummary::offer(SummaryOption option) {
 
 std::string PlanSummary::valueText(double value, int digits) const {
     if (!std::isfinite(value)) return kNoFigure;
-    if (clock)
-        return value <= kSecondsInDay ? clockFace(clock->plus(value)) : formatWallTime(clock->plus(std::ceil(value / 60) * 60));
+    if (clock) return finishTimeText(*clock, value);
     if (unit != MeasureUnit::seconds) return formatMeasure({value, unit}, currency);
     return durationBesideGoal(value, goal.value_or(0), digits);
 }

@@ -11,11 +11,13 @@
 #include "core/model/graph/graph_measures.h"
 #include "core/model/platform/edge_devices.h"
 #include "core/results/trace/metrics/job_times.h"
+#include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/operations/recorded_stays.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
+#include "core/scenario/workload/measured_model.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
@@ -346,6 +348,25 @@ Messages cannotRunSentences(const PlanResult& result, const PlanSummary& summary
 
 Message assumedGoalSentence(const PlanSubject& subject) {
     return Message("No goal was given, so this assumes %hint{--goal }'%1'.", {usualGoal(subject)});
+}
+
+Message measuredJobSentence(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    const auto at = [&](const char* path, const char* other, double today) {
+        return quantityAt(result.answer().point, path, Dimension::number,
+                          quantityAt(result.answer().point, other, Dimension::number, today));
+    };
+    const double cores = at(kClusterCores, "platform.cores", subject.cluster.cores);
+    Message source = measurementSentence(*subject.file, speedOfAnswer(result), cores);
+    if (!hasMeasuredTimes(*subject.file) || subject.isMixed || subject.scenario->system != nullptr) return source;
+    const TaskGraph& graph = *subject.scenario->graph;
+    double items = 0;
+    for (TaskId task(0); task.index() < graph.taskCount(); ++task.value)
+        items = std::max(items, 1.0 * graph.firstItem(task) + graph.itemCount(task));
+    items = at("workload.items", "workload.images", items);
+    return joinSentences({Message("The job has %1 %plural{item|items}3, and a node has %2 %plural{core|cores}2.",
+                                  {formatNumber(items, 15), std::llround(cores), std::llround(items)}),
+                          source});
 }
 
 Message assumedClusterSentence(const PlanSubject& subject) {

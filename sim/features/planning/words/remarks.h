@@ -30,6 +30,8 @@ Message orderOfPlan(const PlanResult& result);
 Message assumedGoalSentence(const PlanSubject& subject);
 // Empty unless the cluster is a default, or was inferred from a log.
 Message assumedClusterSentence(const PlanSubject& subject);
+// The size of a measured job and of its nodes, and where its times come from. May be empty.
+Message measuredJobSentence(const PlanResult& result);
 // Why points of the summary have no figures.
 Messages cannotRunSentences(const PlanResult& result, const PlanSummary& summary);
 

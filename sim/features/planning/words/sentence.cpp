@@ -239,9 +239,7 @@ Message costWithPeriod(const PlanQuestion& question, const PlanOutcome& cell) {
 Message planValueText(double value, const PlanMeasure& measure, const PlanQuestion& question) {
     if (!std::isfinite(value)) return Message::verbatim(kNoFigure);
     if (measure.isCost()) return planCostText(value, question);
-    if (question.showsOnClock(measure) && question.begins)
-        return Message::verbatim(value <= kSecondsInDay ? clockFace(question.begins->plus(value))
-                                                        : formatWallTime(question.begins->plus(std::ceil(value / 60) * 60)));
+    if (question.showsOnClock(measure) && question.begins) return Message::verbatim(finishTimeText(*question.begins, value));
     switch (measure.unit) {
         case MeasureUnit::seconds:
             return Message::verbatim(durationBesideGoal(value, question.limitOn(measure), 3));

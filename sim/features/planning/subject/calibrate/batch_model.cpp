@@ -80,8 +80,7 @@ Result<TrialLog> trialLogOf(const Scenario& whole, std::span<const PastJob> jobs
     }
     Result<TaskGraph> graph = builder.build();
     if (!graph) return graph.error();
-    const auto scenario = std::make_shared<Scenario>(whole);
-    scenario->graph = std::make_shared<const TaskGraph>(std::move(*graph));
+    const auto scenario = withGraph(whole, std::move(*graph));
     scenario->recorded = nullptr;
     scenario->file.anonymise = false;  // or other rules would have the log read again
     trial.scenario = scenario;

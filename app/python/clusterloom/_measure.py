@@ -1,0 +1,181 @@
+"""Times a command or a function on a sample of its inputs. The command line turns the times into a scenario."""
+from __future__ import annotations
+
+import json
+import math
+import multiprocessing
+import os
+import random
+import resource
+import subprocess
+import sys
+import tempfile
+import time
+import traceback
+from collections.abc import Callable, Iterable, Sequence
+from multiprocessing.connection import Connection, wait
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from . import _window
+from ._errors import Error, warn
+from ._scenario import Scenario, read
+
+_USUAL_SAMPLE = 30
+_NAMED_FAILURES = 10
+
+
+class Measurement(NamedTuple):
+    """`scenario` is the job of all inputs, for plan() or run(). `report` is what `clusterloom real --command --json` prints."""
+    scenario: Scenario
+    report: dict[str, Any]
+
+    def __str__(self) -> str:
+        return "\n".join([self.report["answer"], *self.report["notes"]])
+
+
+def _processor_seconds() -> float:
+    """Of this process and its ended children."""
+    return sum(each.ru_utime + each.ru_stime for each in map(resource.getrusage, (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)))
+
+
+def _seconds_of_others() -> float:
+    """A clock of the processor time that other programs take, by proc_stat(5). It stands still where the system does not say."""
+    try:
+        ticks = [int(each) for each in Path("/proc/stat").read_text().split(maxsplit=9)[1:9]]
+    except OSError:
+        return 0
+    return (sum(ticks[:3]) + ticks[7]) / os.sysconf("SC_CLK_TCK") - _processor_seconds()
+
+
+def _serve(function: Callable[[Any], object], inputs: Sequence[Any], pipe: Connection) -> None:
+    while True:
+        item, before, error = pipe.recv(), _processor_seconds(), ""
+        try:
+            function(inputs[item])
+        except (Exception, SystemExit):
+            error = traceback.format_exc().strip().splitlines()[-1]
+        peak = max(resource.getrusage(who).ru_maxrss for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
+        pipe.send({"processor": _processor_seconds() - before, "memory": peak * (1 if sys.platform == "darwin" else 1024),
+                   "failed": bool(error), "error": error})
+
+
+def _run_pass(pipes: Sequence[Connection], items: Sequence[int], inputs: Sequence[Any]) -> list[dict[str, Any]]:
+    """The runs of `items`, in their order. A free worker takes the next one."""
+    waiting, free = list(reversed(items)), list(pipes)
+    running: dict[Any, tuple[int, float]] = {}
+    runs = {}
+    while waiting or running:
+        while waiting and free:
+            running[free[-1]] = waiting[-1], time.perf_counter()
+            free.pop().send(waiting.pop())
+        ready = wait(list(running))
+        for pipe in [each for each in pipes if each in ready]:
+            item, begin = running.pop(pipe)
+            try:
+                runs[item] = {**pipe.recv(), "item": item, "elapsed": time.perf_counter() - begin}
+            except EOFError:
+                raise Error("", "", f"the function ended its process on the input {inputs[item]!r:.200}") from None
+            free.append(pipe)
+    return [runs[item] for item in items]
+
+
+def _size_of(item: object) -> int:
+    if isinstance(item, (str, os.PathLike)) and os.path.isfile(item):
+        return os.path.getsize(item)
+    return len(item) if isinstance(item, (str, bytes, bytearray)) else int(getattr(item, "nbytes", 0))
+
+
+def _sample_of(sizes: Sequence[int], count: int, seed: int) -> list[int]:
+    """The largest input, and others at even steps of their order by size."""
+    largest, *others = sorted(range(len(sizes)), key=lambda item: -sizes[item])
+    start, steps = random.Random(seed).random(), min(count - 1, len(others))
+    return [largest, *(others[int((step + start) * len(others) / steps)] for step in range(steps))]
+
+
+def _report_failures(runs: list[dict[str, Any]], inputs: Sequence[Any]) -> int:
+    failures = [f"{str(inputs[run['item']]):.200}: {run['error']}" for run in runs if run["failed"]]
+    if len(failures) == len(runs):
+        raise Error("", "", f"every input failed; {failures[0]}")
+    for failure in failures[:_NAMED_FAILURES]:
+        warn(failure)
+    return len(failures)
+
+
+def _time_function(function: Callable[[Any], object], inputs: Sequence[Any], workers: int, sample: int, seed: int,
+                   run_all: bool) -> dict[str, Any]:
+    """Workers are forked processes: threads would wait for the interpreter's lock, and a fork needs nothing to be pickled."""
+    sizes = [_size_of(each) for each in inputs]
+    chosen = _sample_of(sizes, sample or max(_USUAL_SAMPLE, 4 * workers), seed)
+    again = chosen[::math.ceil(len(chosen) / _USUAL_SAMPLE)] if min(workers, len(chosen)) > 1 else []
+    times: dict[str, Any] = {"name": getattr(function, "__name__", "function"), "sizes": sizes, "workers": min(workers, len(chosen))}
+    print(f"The function really runs: once for each of {len(chosen)} of the {len(inputs)} inputs, and again for {len(again)} of these"
+          + (", and then once for every input." if run_all else "."), file=sys.stderr)
+    context, pipes, processes = multiprocessing.get_context("fork"), [], []
+    begin, others = time.perf_counter(), _seconds_of_others()
+    try:
+        for _ in range(times["workers"]):
+            ours, theirs = context.Pipe()
+            processes.append(context.Process(target=_serve, args=(function, inputs, theirs)))
+            processes[-1].start()
+            theirs.close()
+            pipes.append(ours)
+        times["together"] = _run_pass(pipes, chosen, inputs)
+        times["failed"] = _report_failures(times["together"], inputs)
+        times["alone"] = _run_pass(pipes[:1], again, inputs)
+        # The workers have not ended, so their time still counts as that of others.
+        if (elapsed := time.perf_counter() - begin) > 0.5:
+            own = sum(run["processor"] for run in times["together"] + times["alone"])
+            times["otherCores"] = (_seconds_of_others() - others - own) / elapsed
+        if run_all:
+            order, begin = random.Random(seed).sample(range(len(inputs)), len(inputs)), time.perf_counter()
+            runs = _run_pass(pipes, order, inputs)
+            times["real"] = time.perf_counter() - begin
+            times["failed"] = _report_failures(runs, inputs)
+    finally:
+        for process in processes:
+            process.kill()
+            process.join()
+    return times
+
+
+def _files_in(folder: Path) -> list[Path]:
+    if not folder.is_dir():
+        raise Error(str(folder), "", "is no folder of inputs")
+    return sorted(path for path in folder.rglob("*")
+                  if path.is_file() and not any(part.startswith(".") for part in path.relative_to(folder).parts))
+
+
+def measure(work: str | Callable[[Any], object], inputs: str | os.PathLike[str] | Iterable[Any], *, workers: int = 0,
+            sample: int = 0, seed: int = 1, run_all: bool = False) -> Measurement:
+    """Really runs a command or a function on a sample of its inputs, and predicts the time of all of them.
+
+    `work` is a line for the shell in which {} is a file, or a function of one input. `inputs` is a folder; a function also takes
+    any list. Each input of the sample runs at most twice: on all `workers`, and on one. `run_all` then runs every input once more.
+    """
+    if workers < 0 or sample < 0:
+        raise Error("", "", "workers and sample cannot be negative")
+    path, times = _window.program("clusterloom"), {}
+    with tempfile.TemporaryDirectory(prefix="clusterloom-") as folder:
+        job, timings = os.path.join(folder, "job.json"), Path(folder, "timings.json")
+        if isinstance(work, str):
+            if not isinstance(inputs, (str, os.PathLike)):
+                raise Error("", "inputs", "a command needs a folder")
+            words = [f"--command={work}", f"--inputs={os.path.abspath(inputs)}", *["--all"] * run_all,
+                     *[f"--sample={sample}"] * (sample > 0)]
+        else:
+            items = _files_in(Path(inputs)) if isinstance(inputs, (str, os.PathLike)) else list(inputs)
+            if not items:
+                raise Error("", "inputs", "there are none")
+            times = _time_function(work, items, workers or os.cpu_count() or 1, sample, seed, run_all)
+            timings.write_text(json.dumps(times, separators=(",", ":")))
+            words, workers = [f"--timings={timings}"], times["workers"]
+        done = subprocess.run([path, "real", *words, *[f"--workers={workers}"] * (workers > 0), f"--seed={seed}", "--keep-as", job,
+                               "--json"], stdin=subprocess.DEVNULL, capture_output=True)
+        if not done.stdout:
+            raise _window.failure(path, done.returncode, done.stderr, folder)
+        for sentence in _window.sentences(done.stderr, "warning", folder):
+            warn(sentence)
+        report = json.loads(done.stdout)
+        report["failed"] = times.get("failed", report["failed"])
+        return Measurement(read(job), report)
