@@ -168,6 +168,9 @@ Result<RestoredRun> restoreRun(OpenedRun& opened, FormerRun run) {
             scenario.recordedBegin = run.present->recordedBegin;
             scenario.report.cluster = run.present->report.cluster;
         }
+        // The tariff's clock starts with the log, whose start was not known above.
+        if (scenario.recordedBegin)
+            if (const Status billed = resolveBilling(scenario); !billed) return billed.error();
         auto divided = std::make_shared<Platform>(*scenario.platform);
         if (const Status fine = divided->divide(same->graph->slotScale()); !fine) return fine.error();
         if (same->graph->slotScale().divides() || scenario.platform->slotsPerCore() > 1) scenario.platform = std::move(divided);

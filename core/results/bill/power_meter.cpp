@@ -9,7 +9,7 @@ PowerMeter::PowerMeter(const Scenario& scenario, const PowerSheet& sheet)
     : platform_(scenario.platform.get()),
       sheet_(&sheet),
       electricity_(scenario.tariff->prices ? &scenario.tariff->prices->electricity : nullptr),
-      clock_(scenario.begins().value_or(WallTime{}).secondsOfDay()),
+      clock_(scenario.tariff->clock),
       nodes_(platform_->nodeCount()) {
     for (const NodePower& row : sheet.nodes) circuits_.push_back({row.pue, &row.carbon});
     circuits_.push_back({sheet.pue, &sheet.carbon, sheet.base + sheet.perLink * static_cast<double>(platform_->linkCount())});
