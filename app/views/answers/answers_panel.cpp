@@ -4,6 +4,7 @@
 #include <QLabel>
 #include <QTableView>
 #include <QVBoxLayout>
+#include <cmath>
 
 #include "app/frame/controls.h"
 #include "app/models/answers_model.h"
@@ -25,7 +26,7 @@ void addMetrics(AnswerRow& row, const Metrics& m) {
     row.speedup = m.speedup;
     row.efficiency = m.efficiency;
     row.utilisation = m.utilisation;
-    row.slr = m.slr;
+    if (!std::isnan(m.slr)) row.slr = m.slr;
     row.bytesMoved = m.bytesMoved;
     row.wasted = m.wastedSeconds;
 }

@@ -7,15 +7,21 @@
 #include "core/features/schedulers/rented/renting_schedulers.h"
 #include "core/io/text/due_time.h"
 #include "core/results/bill/bill.h"
+#include "core/results/trace/task_fates.h"
 #include "core/scenario/operations/money_amount.h"
 
 namespace loom {
 
 namespace {
 
+bool leavesTasksUndone(const RunMeasures& of) {
+    return of.metrics().committed < of.metrics().tasks && taskFates(of.run()).dropped > 0;
+}
+
 std::optional<double> readDeadlineSuccess(const RunMeasures& of) {
     const std::optional<double> due = schedulerDeadline(*of.run().scenario, of.run().scenario->file.scheduler);
-    return due ? std::optional(of.run().complete() && of.metrics().makespan <= *due ? 1.0 : 0.0) : std::nullopt;
+    if (!due) return std::nullopt;
+    return of.run().complete() && !leavesTasksUndone(of) && of.metrics().makespan <= *due ? 1 : 0;
 }
 
 // In s.
@@ -51,8 +57,12 @@ ReportSection plannedDeadlineSection(const RunSectionInput& in) {
     const std::optional<double> due = schedulerDeadline(in.scenario(), in.scenario().file.scheduler);
     if (!due) return section;
     const double late = in.measures.metrics().makespan - *due;
-    section.paragraph(late > 0 ? Message("The run misses the deadline of %1 by %2.", {roughDuration(*due), roughDuration(late)})
-                               : Message("The run meets the deadline of %1.", {roughDuration(*due)}));
+    if (leavesTasksUndone(in.measures))
+        section.paragraph(Message("The run misses the deadline of %1, because tasks were dropped.", {roughDuration(*due)}));
+    else if (late > 0)
+        section.paragraph(Message("The run misses the deadline of %1 by %2.", {roughDuration(*due), roughDuration(late)}));
+    else
+        section.paragraph(Message("The run meets the deadline of %1.", {roughDuration(*due)}));
     section.data["schedulerDeadline"] = *due;
     return section;
 }
@@ -78,6 +88,8 @@ bool hasConstraints(const Scenario& scenario) {
 bool breaksConstraints(const RunMeasures& measures) {
     const Scenario& scenario = *measures.run().scenario;
     if (!hasConstraints(scenario)) return false;
+    // A queue may reject jobs to stay within a budget, but not to end in time.
+    if (leavesTasksUndone(measures) && (!scenario.work.isQueue() || deadlineOfQuestion(scenario.file))) return true;
     const auto exceeds = [&](const char* metric, std::optional<double> limit) {
         const Result<MeasureValue> found = limit ? measures.value(metric) : Error{};
         return found && found->value > *limit;

@@ -1,6 +1,7 @@
 #include "core/results/trace/metrics/metrics.h"
 
 #include <algorithm>
+#include <limits>
 #include <memory>
 #include <optional>
 #include <span>
@@ -393,6 +394,10 @@ Metrics computeMetrics(const Run& run, std::optional<ResponseTimes>& responses) 
         metrics.speedup = metrics.serialSeconds * share / metrics.makespan;
     metrics.efficiency = metrics.speedup / platform.totalSlots();
     if (metrics.criticalPathSeconds > 0) metrics.slr = metrics.makespan / metrics.criticalPathSeconds;
+    // Dropping tasks can end a run before its critical path, which then bounds nothing.
+    if (run.complete() && run.scenario->system == nullptr && metrics.committed < metrics.tasks &&
+        metrics.makespan < metrics.criticalPathSeconds)
+        metrics.slr = std::numeric_limits<double>::quiet_NaN();
     return metrics;
 }
 
