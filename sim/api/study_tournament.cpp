@@ -56,6 +56,7 @@ struct TournamentAccess {
         for (const loom::ScenarioInput& input : call.inputs())
             if (!input.path.empty()) inputs.push_back({loom::FileRole::input, loom::absolutePath(input.path)});
         const loom::TournamentDescription described(held);
+        if (const loom::Message unequal = described.unequalWork(); !unequal.empty()) call.caller().warn(unequal);
         Study study{tableOfTournament(described.rankTable(described.ranking().overall).data()),
                     loom::writeJson(described.data(), false), call.warnings()};
         study.tables["cases"] = tableOfTournament(described.caseRows());

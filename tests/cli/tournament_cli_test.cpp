@@ -25,7 +25,7 @@ TEST(TournamentCommand, RanksByAMetricOfTheWorkOrByTheOneAskedFor) {
         EXPECT_THAT(ask("--rank-by meanWiat").errors, testing::HasSubstr("meanWait"));
         EXPECT_THAT(ask("--rank-by cost").errors, testing::HasSubstr("prices"));
         folder.write("late.json", R"({"clusterloom": 1, "workload": {"tasks": [{"id": "a", "work": 10e9, "estimate": 5}]}})");
-        EXPECT_THAT(clusterloom(command + " late.json --schedulers fcfs,fifo", folder.path()).errors,
+        EXPECT_THAT(clusterloom(command + " late.json --schedulers fcfs,fifo --csv", folder.path()).errors,
                     testing::HasSubstr("different work"));
     }
     const std::string frozen = "tournament '" + sourcePath("tests/fuzz/corpus/tournament/ranked.json") + "'";

@@ -101,6 +101,7 @@ Headline TournamentText::headline(const TournamentReportPtr& report) {
         return {tr("So far: %1").arg(text),
                 tr("%1 of %2 runs are done.").arg(countText(report->runsDone), countText(question.runs()))};
     QStringList details;
+    if (const Message unequal = described.unequalWork(); !unequal.empty()) details << messageText(unequal);
     if (report->ranking.reversal)
         details << messageText(described.reversal());
     else if (overall.ranks[overall.order[0]].ranked() && overall.seeds >= kLeastRankedSeeds)

@@ -68,11 +68,12 @@ struct TournamentQuestion {
 
 struct TournamentResult {
     bool done = false;
-    double makespan = 0;        // s; of a run that finished
-    std::string fingerprint{};  // empty unless the run finished
-    Message failure{};          // why it did not finish
-    double value = 0;           // of the question's metric
-    bool isBroken = false;      // it missed the deadline or the budget
+    double makespan = 0;           // s; of a run that finished
+    std::string fingerprint{};     // empty unless the run finished
+    Message failure{};             // why it did not finish
+    double value = 0;              // of the question's metric
+    bool isBroken = false;         // it missed the deadline or the budget
+    std::uint64_t unfinished = 0;  // tasks that were dropped or killed
     [[nodiscard]] bool finished() const { return done && failure.empty(); }
 };
 

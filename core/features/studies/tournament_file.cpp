@@ -109,6 +109,7 @@ void describeTournamentResult(Fields& f, Tournament& tournament) {
     FieldDef makespan = f.key("makespan"), fingerprint = f.key("fingerprint"), value = f.key("value");
     f.key("failure").text(failed);
     f.key("breaksConstraints").boolean(result.isBroken);
+    f.key("unfinishedTasks").whole(result.unfinished);
     result.failure = Message::stored(failed);
     if (result.failure.empty()) {
         makespan.required().seconds(result.makespan, 0, Time::never().seconds());
@@ -175,6 +176,7 @@ std::string formatTournament(const Tournament& tournament, const std::string& fo
                                                       : "\"failure\": " + jsonText(result.failure.english());
         results.push_back("{\"case\": " + std::to_string(cell.caseIndex) + ", \"scheduler\": " + std::to_string(cell.scheduler) +
                           ", \"seed\": " + std::to_string(question.seed + cell.repetition) + ", " + outcome +
+                          (result.unfinished > 0 ? ", \"unfinishedTasks\": " + std::to_string(result.unfinished) : "") +
                           (result.isBroken ? R"(, "breaksConstraints": true})" : "}"));
     }
     return "{\n  " + jsonText(kFormatKey) + ": " + std::to_string(kFormatVersion) + ",\n  \"name\": " + jsonText(question.name) +

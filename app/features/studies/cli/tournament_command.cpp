@@ -54,6 +54,7 @@ ReportSection tournamentSection(const Tournament& tournament, const TournamentDe
     const TournamentRanking& ranking = described.ranking();
     ReportSection section;
     section.line(described.verdict(ranking.overall));
+    section.line(described.unequalWork());
     if (checkInputs(tournament)) section.line(clairvoyanceSentence(question));
     section.table(described.rankTable(ranking.overall));
     section.paragraph(Message("behind: how much %select{worse in %2|longer}1 than the first (geometric mean)",
@@ -237,6 +238,8 @@ int holdTournament(TournamentOptions options) {
     const TournamentDescription described(*tournament);
     ReportSection section = tournamentSection(*tournament, described);
     section.lines(howToRepeatTournament(options, tournament->question, stored));
+    if (const Message unequal = described.unequalWork(); !unequal.empty() && (options.csv || options.json))
+        reportWarning(unequal);
     options.csv ? printCsv(chosenRows(described, options.table)) : printReport({section}, options.json);
     if (!options.tableFile.empty())
         if (const Status written = writeFileAtomically(options.tableFile, csvOfRows(chosenRows(described, options.table)));

@@ -68,6 +68,31 @@ Message TournamentDescription::reversal() const {
                     schedulerName(found->scheduler), ranking_->metric.isMakespan()});
 }
 
+// Tells of the case and seed in which the numbers of unfinished tasks differ most.
+Message TournamentDescription::unequalWork() const {
+    const TournamentQuestion& question = tournament_->question;
+    Message said;
+    std::uint64_t widest = 0;
+    for (std::size_t trial = 0; trial < question.cases() * question.seeds; ++trial) {
+        const std::size_t caseIndex = trial / question.seeds, repetition = trial % question.seeds;
+        std::vector<std::pair<std::uint64_t, std::size_t>> counts;  // each with its scheduler
+        for (std::size_t s = 0; s < question.schedulers.size(); ++s)
+            if (const TournamentResult& result = tournament_->results[question.runOf({caseIndex, s, repetition})];
+                result.finished())
+                counts.emplace_back(result.unfinished, s);
+        if (counts.empty()) continue;
+        const auto [fewest, most] = std::ranges::minmax(counts);
+        if (most.first - fewest.first <= widest) continue;
+        widest = most.first - fewest.first;
+        const RankedEntrant ends[]{{schedulerName(fewest.second), static_cast<double>(fewest.first)},
+                                   {schedulerName(most.second), static_cast<double>(most.first)}};
+        if (const Message sentence = unequalWorkSentence(ranking_->metric, ends); !sentence.empty())
+            said = Message("%1 That is for %2 and seed %3.",
+                           {sentence, caseName(caseIndex), std::to_string(question.seed + repetition)});
+    }
+    return said;
+}
+
 Message TournamentDescription::lostTrials() const {
     const std::size_t lost = ranking_->overall.lostTrials;
     return lost == 0 ? Message() : Message("Pairs of case and seed that nobody finished, left out: %1.", {lost});

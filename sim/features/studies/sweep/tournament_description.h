@@ -31,6 +31,7 @@ public:
     [[nodiscard]] Message verdict(const Ranking& of) const;
     // These are empty where there is nothing to say. The note on seeds is a clause.
     [[nodiscard]] Message reversal() const;
+    [[nodiscard]] Message unequalWork() const;
     [[nodiscard]] Message lostTrials() const;
     [[nodiscard]] Message seedNote() const;
 

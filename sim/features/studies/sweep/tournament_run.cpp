@@ -15,7 +15,6 @@
 #include "core/model/platform/computing_nodes.h"
 #include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/scenario.h"
-#include "core/schedule/batch/batch_rules.h"
 #include "sim/features/studies/sweep/unused_settings.h"
 #include "sim/parallel/threads.h"
 #include "sim/session/measured_run.h"
@@ -55,7 +54,9 @@ TournamentResult simulateTournamentRun(const Tournament& tournament, std::size_t
     const Result<MeasureValue> value = metric == kMakespanMetric ? MeasureValue{makespan} : measures.value(metric);
     if (!value) return failedTournamentRun(value.error().cause, tournament);
     if (!std::isfinite(value->value)) return failedTournamentRun(Message("%1 is not finite", {metric}), tournament);
-    return {true, makespan, fingerprint(*run.trace), {}, value->value, breaksConstraints(measures)};
+    const std::size_t unfinished =
+        last->system ? 0 : measures.metrics().tasks - measures.metrics().committed + measures.counts().killed;
+    return {true, makespan, fingerprint(*run.trace), {}, value->value, breaksConstraints(measures), unfinished};
 }
 
 // Computes the runs whose `done` is as given. One thread at a time calls `take`, in any order.
@@ -78,11 +79,6 @@ Status computeRuns(const Tournament& tournament, bool done, unsigned threads, Pr
         };
     };
     return simulateOnThreads(threads, runs.size(), simulator, progress);
-}
-
-bool killsAtTimeLimits(const Spec& scheduler) {
-    const std::string* overrun = scheduler.find("overrun");
-    return isBatchPolicy(scheduler) && (overrun == nullptr || *overrun == "kill");
 }
 
 std::string outcomeText(const TournamentResult& result) {
@@ -151,10 +147,6 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
             if (const Result<Platform> whole = resolvePlatform(own.platform, own.baseFolder, own.seed))
                 if (const Message kept = keptNodesPhrase(*whole, (*scenario)->file); !kept.empty())
                     warn(Message("%1: the nodes differ, and this size keeps %2", {question.caseName(c), kept}));
-        if (c % question.clusters.size() == 0 && statesEstimates(*(*scenario)->graph) &&
-            ranges::any_of(question.schedulers, killsAtTimeLimits) && !ranges::all_of(question.schedulers, killsAtTimeLimits))
-            warn(Message("%1: only some of the schedulers kill jobs at their time limits, so they may do different work",
-                         {question.workflowOf(c).name}));
         for (const Message& warning : withoutUsedSettings((*scenario)->warnings, question.schedulers.size(), build)) {
             // The setting may have an effect on another platform or network.
             const bool isOfCase = warning.tag() == MessageTag::unusedSetting && question.cases() > question.workflows.size();
