@@ -13,7 +13,11 @@ namespace loom {
 
 namespace {
 
-std::size_t admittedJobs(const Run& run) { return run.scenario->graph->taskCount() - rejectedJobs(run); }
+// A rejection also drops the tasks that depend on the rejected one.
+std::size_t admittedTasks(const Run& run) {
+    const TaskFates fates = rejectedJobs(run) > 0 ? taskFates(run) : TaskFates{};
+    return run.scenario->graph->taskCount() - fates.rejected - fates.droppedWithOthers;
+}
 
 // The mean share of their parts that the moldable jobs held; 1 without any.
 double meanHeldShare(const Run& run) {
@@ -30,10 +34,16 @@ double meanHeldShare(const Run& run) {
 // The other causes assume that both runs have the same jobs at the same sizes.
 GapCause causeInAdmission(const Run& worse, const Run& better, bool fewerJobsHelp) {
     const Time end = worse.totals.lastCommit;
-    if (const std::size_t jobs = admittedJobs(worse), other = admittedJobs(better);
+    if (const std::size_t jobs = admittedTasks(worse), other = admittedTasks(better);
         worse.scenario->graph->taskCount() == better.scenario->graph->taskCount() &&
         (fewerJobsHelp ? jobs > other : jobs < other))
-        return {GapCause::Kind::moreTasks, Message("it admits %1 %plural{job|jobs}1 instead of %2", {jobs, other}), {}, {}, end};
+        return {GapCause::Kind::moreTasks,
+                Message(worse.scenario->work.isQueue() ? Text("%1 %plural{job is|jobs are}1 admitted instead of %2")
+                                                       : Text("%1 %plural{task runs|tasks run}1 instead of %2"),
+                        {jobs, other}),
+                {},
+                {},
+                end};
     const double share = meanHeldShare(worse), other = meanHeldShare(better);
     if (std::max(share, other) < 1.1 * std::min(share, other)) return {};
     return {share < other ? GapCause::Kind::longerTasks : GapCause::Kind::blocked,

@@ -113,7 +113,7 @@ TEST(Causes, NameAdmissionAndSizes) {
         "'platform': 'star[nodes=4,cores=4]', 'workload': 'jobs[tasks=80,max-width=16,load=1.5,deadline-factor=3]'";
     EXPECT_THAT(causeOfGap(*test::checkedRun(scenarioText("fcfs", jobs)), *underTemplate("admission.lua", jobs), "meanWait")
                     .clause.english(),
-                HasSubstr("admits 80 jobs instead of"));
+                HasSubstr("80 jobs are admitted instead of"));
     const std::string moldable = jobs + ", 'moldable': [{'tasks': '*', 'serialFraction': 0.3}]";
     EXPECT_THAT(
         causeOfGap(*test::checkedRun(scenarioText("fcfs", moldable)), *underTemplate("equal-shares.lua", moldable), "meanWait")
