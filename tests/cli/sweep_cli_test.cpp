@@ -176,7 +176,7 @@ TEST(Compare, CountsSeedsThatDrawNothingOnce) {
     EXPECT_EQ(same["cases"][0]["seeds"], 3);
     EXPECT_TRUE(same["criticalDifference"].is_null());
     const std::string text = clusterloom("compare --repeat 3 --schedulers heft,cpop " + canonical).output;
-    EXPECT_NE(text.find("the 3 seeds differ"), std::string::npos) << text;
+    EXPECT_NE(text.find("the mean over its 3 seeds counts as one result"), std::string::npos) << text;
     ScratchFolder folder;
     folder.write("drawn.json", R"({"clusterloom": 1, "workload": "layered[tasks=30]", "platform": "star[nodes=3]"})");
     const json drawn = json::parse(clusterloom("compare --json --repeat 3 --schedulers heft,cpop drawn.json", folder.path()).output)["contest"];

@@ -125,10 +125,8 @@ int compareSystems(const std::vector<ScenarioInput>& inputs, const ComparisonReq
 Message repeatedCasesNote(const Contest& contest, std::uint32_t seeds) {
     const auto repeated = ranges::count_if(contest.cases(), [](const ContestCase& one) { return one.seeds > 1; });
     if (repeated == 0 || contest.contestants().size() < 2) return {};
-    return Message("%1: the %2 seeds differ only for schedulers that draw, and count as one case of means",
-                   {repeated == std::ssize(contest.cases()) ? Message("nothing in the scenarios is drawn")
-                                                            : Message("in %1 cases nothing in the scenario is drawn", {repeated}),
-                    seeds});
+    return Message("In %1 %plural{case|cases}1 the scenario has nothing random, so the mean over its %2 seeds counts as one result.",
+                   {repeated, seeds});
 }
 
 // What all cases have in common; the rows of --csv and --json say it one by one.

@@ -135,6 +135,12 @@ std::string titleOfAxis(const SweepPlan& plan, const Axis& axis) {
     return ranges::count(plan.axes, wordOfAxis(axis), wordOfAxis) > 1 ? axis.path : parameterTitle(wordOfAxis(axis)).english();
 }
 
+// Five differences of the same sign have a probability of 2 / 32. With ties, the normal approximation may still give a smaller p.
+bool hasTooFewValuesToDiffer(const CurvePoint& point) {
+    return point.friedman && point.bySeed.front().size() < 6 &&
+           ranges::none_of(point.pairs, [](const SchedulerPair& pair) { return pair.holmP <= 0.05; });
+}
+
 Message methodOfTests(const SweepPlan& plan, const MetricCurves& curves) {
     Message method;
     if (const auto* log = std::get_if<FileReference>(&plan.base->file.workload); log != nullptr && log->assume.weeks)
@@ -147,6 +153,8 @@ Message methodOfTests(const SweepPlan& plan, const MetricCurves& curves) {
     if (ranges::any_of(curves.points, [](const CurvePoint& point) { return point.friedman.has_value(); }))
         method +=
             Message(" A star marks a difference from the best of the row (Wilcoxon signed-rank test, Holm's correction, 5 %).");
+    if (ranges::any_of(curves.points, hasTooFewValuesToDiffer))
+        method += Message(" With fewer than six inputs or seeds in a row, Wilcoxon's test cannot show a difference.");
     if (ranges::any_of(curves.points, [](const CurvePoint& point) { return !point.friedman; }))
         method += Message(" Tests need several seeds that change the scenario.");
     return method;
