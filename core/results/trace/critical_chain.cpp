@@ -32,6 +32,7 @@ public:
           timeline_(graph_, platform_, *run.trace),
           commits_(graph_.taskCount()) {
         timeline_.update();
+        findLaneRanges();
         std::uint32_t first = 0;  // bar of the attempt
         for (std::uint32_t i = 0; i < timeline_.bars().size(); ++i) {
             const Bar& bar = timeline_.bars()[i];
@@ -40,8 +41,7 @@ public:
             if (bar.kind == BarKind::transfer) arrivals_.push_back({bar.data, bar.node, bar.end, bar.begin});
             if (bar.kind == BarKind::down && bar.down == DownCause::failed) outages_.emplace_back(bar.node, bar.begin, bar.end);
             if (!isOfAttempt(bar) || bar.kind == BarKind::running) continue;
-            for (std::uint32_t lane = 0; lane < std::min(bar.lanes, kMostLanes); ++lane)
-                lanes_.push_back({bar.node, bar.lane + lane, bar.end, first});
+            for (const std::uint32_t lane : rangesOf(bar)) lanes_.push_back({bar.node, lane, bar.end, first});
         }
         for (const Record& record : timeline_.additions()) added_[graph_.additionOf(record.task())] = record.time;
         std::sort(arrivals_.begin(), arrivals_.end());
@@ -87,6 +87,22 @@ private:
     using Outage = std::tuple<NodeId, Time, Time>;                        // node, begin, end
 
     [[nodiscard]] const std::vector<Bar>& bars() const { return timeline_.bars(); }
+
+    // Lanes between which no attempt begins or ends have the same history, so the first of such a range stands for all.
+    void findLaneRanges() {
+        rangeStarts_.resize(platform_.nodeCount());
+        for (const Bar& bar : bars()) {
+            if (!followsLanes_ || !isOfAttempt(bar)) continue;
+            std::vector<std::uint32_t>& starts = rangeStarts_[bar.node.index()];
+            for (const std::uint32_t lane : {std::uint32_t{bar.lane}, endOfLanes(bar)})
+                if (const auto place = ranges::lower_bound(starts, lane); place == starts.end() || *place != lane) starts.insert(place, lane);
+        }
+    }
+    [[nodiscard]] static std::uint32_t endOfLanes(const Bar& bar) { return bar.lane + std::min(bar.lanes, kMostLanes); }
+    [[nodiscard]] std::span<const std::uint32_t> rangesOf(const Bar& bar) const {
+        const std::vector<std::uint32_t>& starts = rangeStarts_[bar.node.index()];
+        return {ranges::lower_bound(starts, std::uint32_t{bar.lane}), ranges::lower_bound(starts, endOfLanes(bar))};
+    }
 
     [[nodiscard]] std::optional<std::uint32_t> lastCommit() const {
         std::optional<std::uint32_t> last;
@@ -159,12 +175,12 @@ private:
     }
     [[nodiscard]] std::optional<std::uint32_t> lastOnLanes(const Bar& own, std::uint32_t self) const {
         std::optional<std::uint32_t> last;
-        for (std::uint32_t lane = 0; lane < std::min(own.lanes, kMostLanes); ++lane) {
-            const Held key{own.node, own.lane + lane, own.begin, self};
+        for (const std::uint32_t lane : rangesOf(own)) {
+            const Held key{own.node, lane, own.begin, self};
             const auto later = ranges::lower_bound(lanes_, key);
             if (later == lanes_.begin()) continue;
             const auto& [node, number, until, bar] = *std::prev(later);
-            if (node != own.node || number != own.lane + lane || bar >= self) continue;
+            if (node != own.node || number != lane || bar >= self) continue;
             if (!last || until > bars()[*last].end) last = bar;
         }
         return last;
@@ -332,6 +348,7 @@ private:
     std::vector<Arrival> arrivals_;                    // sorted
     Time lastCommitAt_ = Time::zero();                 // votes, which have bars like commits, may follow it
     std::map<const Addition*, Time> added_;
+    std::vector<std::vector<std::uint32_t>> rangeStarts_;  // by node; sorted
     std::vector<Held> lanes_;                          // sorted
     std::vector<Outage> outages_;                      // sorted
     std::vector<std::pair<TaskId, Time>> retries_;     // sorted
