@@ -10,9 +10,11 @@
 #include <QPushButton>
 #include <QSpinBox>
 #include <QTimer>
+#include <climits>
 
 #include "app/frame/controls.h"
 #include "app/frame/view_table.h"
+#include "app/pages/watch/watch_page.h"
 #include "app/session/studio/studio.h"
 #include "app/text/marks.h"
 #include "app/text/text.h"
@@ -48,6 +50,7 @@ CommandDialog::CommandDialog(const Navigator& navigator, const QString& folder, 
       command_(new QLineEdit),
       workers_(countField("commandWorkers", 256, tr("one for each core"))),
       sample_(countField("commandSample", 2000, tr("automatic"))),
+      planned_(countField("commandPlanned", INT_MAX, tr("those of the folder"))),
       announcement_(mutedLabel()),
       result_(new QLabel),
       progress_(new QProgressBar) {
@@ -79,7 +82,9 @@ CommandDialog::CommandDialog(const Navigator& navigator, const QString& folder, 
     form->addRow(QString(), mutedLabel(tr("{} stands for a file. The command runs in %1.").arg(QDir::currentPath())));
     form->addRow(tr("Workers"), workers_);
     form->addRow(tr("Sample"), sample_);
-    for (QWidget* row : std::initializer_list<QWidget*>{announcement_, progress_, result_, buttons}) form->addRow(row);
+    for (QWidget* row : std::initializer_list<QWidget*>{announcement_, progress_, result_}) form->addRow(row);
+    form->addRow(tr("Inputs to plan for"), planned_);
+    form->addRow(buttons);
 
     auto* tick = new QTimer(this);
     connect(tick, &QTimer::timeout, this, [this] {
@@ -92,7 +97,8 @@ CommandDialog::CommandDialog(const Navigator& navigator, const QString& folder, 
     for (QSpinBox* field : {workers_, sample_}) connect(field, &QSpinBox::valueChanged, this, &CommandDialog::planSample);
     connect(command_, &QLineEdit::textChanged, this, [this] { showResult({}, std::nullopt); });
     planSample();
-    showResult(labelled(tr("The folder itself was not opened"), whyNotOpened), std::nullopt);
+    showResult(tr("The folder holds no record that Clusterloom reads."), std::nullopt);
+    result_->setToolTip(plainTip(whyNotOpened));
     command_->setFocus();
 }
 
@@ -129,12 +135,14 @@ void CommandDialog::showResult(const QString& text, std::optional<ScenarioFile> 
     const bool isBusy = measuring_.busy();
     measured_ = std::move(job);
     result_->setText(text);
+    result_->setToolTip({});
     progress_->setVisible(isBusy);
     for (QWidget* field : std::initializer_list<QWidget*>{inputs_, command_, workers_, sample_}) field->setEnabled(!isBusy);
     measure_->setText(isBusy ? tr("Stop") : measured_ ? tr("Measure again") : tr("Run the sample"));
     measure_->setEnabled(!command_->text().trimmed().isEmpty());
     answers_->setVisible(measured_.has_value());
     plan_->setVisible(measured_ && findView("plan") != nullptr);
+    static_cast<QFormLayout*>(layout())->setRowVisible(planned_, !plan_->isHidden());
     (measured_ ? answers_ : measure_)->setDefault(true);
     if (measured_) answers_->setFocus();
     layout()->activate();
@@ -142,7 +150,10 @@ void CommandDialog::showResult(const QString& text, std::optional<ScenarioFile> 
 }
 
 void CommandDialog::openJob(const QString& view) {
-    if (!measured_ || !navigator_.studio().openScenario(std::make_shared<const ScenarioFile>(*measured_))) return;
+    if (!measured_) return;
+    const auto file = std::make_shared<ScenarioFile>(*measured_);
+    if (view == "plan" && planned_->value() > 0) std::get<Spec>(file->workload).set("items", std::to_string(planned_->value()));
+    if (!navigator_.studio().openScenario(file)) return;
     navigator_.showView(view);
     accept();
 }
@@ -165,7 +176,8 @@ void CommandDialog::confirmRun(const Navigator& navigator) {
     connect(run, &QPushButton::clicked, box, [&navigator, &document, file] {
         // The scenario's file may have been read again while the question was open.
         if (document.empty() || document.effective()->real != file->real) return;
-        navigator.studio().real().start({.anyLength = true, .isWatched = navigator.tab() == MainTab::watch, .isConfirmed = true});
+        navigator.studio().real().start(
+            {.anyLength = true, .isWatched = &navigator.page() == &navigator.watch(), .isConfirmed = true});
     });
     box->open();
 }

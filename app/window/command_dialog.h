@@ -35,7 +35,7 @@ private:
 
     const Navigator& navigator_;
     QLineEdit *inputs_, *command_;
-    QSpinBox *workers_, *sample_;
+    QSpinBox *workers_, *sample_, *planned_;
     QLabel *announcement_, *result_;
     QProgressBar* progress_;
     QPushButton *measure_ = nullptr, *answers_ = nullptr, *plan_ = nullptr;

@@ -335,12 +335,8 @@
         <translation>其平均延迟为 %1。</translation>
     </message>
     <message>
-        <source>with the times of the sample</source>
-        <translation>使用样本的时间</translation>
-    </message>
-    <message>
-        <source>The formula and the simulation use the times of the sample. A measurement runs the command for every input.</source>
-        <translation>公式和仿真使用样本的时间。测量会对每个输入运行该命令。</translation>
+        <source>The sample&apos;s mean time may be off by %1 %.</source>
+        <translation>样本的平均时间可能有 %1% 的偏差。</translation>
     </message>
 </context>
 <context>
@@ -559,10 +555,6 @@
         <source>On the scenario&apos;s cluster, the stated work takes %1.</source>
         <translation>在场景中的集群上，给定的计算量需要 %1。</translation>
     </message>
-    <message>
-        <source>The formula and the simulation use the times of the earlier sample, and nothing of this run.</source>
-        <translation>公式和仿真使用先前样本的时间，不使用这次运行的任何数据。</translation>
-    </message>
 </context>
 <context>
     <name>BlankWords</name>
@@ -675,6 +667,29 @@
     <message>
         <source>Run %1 · %2</source>
         <translation>运行 %1 · %2</translation>
+    </message>
+</context>
+<context>
+    <name>CommandWording</name>
+    <message>
+        <source>with the times of the sample</source>
+        <translation>使用样本的时间</translation>
+    </message>
+    <message>
+        <source>The formula and the simulation use the times of the sample. A measurement runs the command for every input.</source>
+        <translation>公式和仿真使用样本的时间。测量会对每个输入运行该命令。</translation>
+    </message>
+    <message>
+        <source>The formula and the simulation use the times of the earlier sample, and nothing of this run.</source>
+        <translation>公式和仿真使用先前样本的时间，不使用这次运行的任何数据。</translation>
+    </message>
+    <message>
+        <source>Inputs took longer than the sample predicted.</source>
+        <translation>输入的用时比样本预测的长。</translation>
+    </message>
+    <message>
+        <source>Inputs were faster than the sample predicted.</source>
+        <translation>输入的用时比样本预测的短。</translation>
     </message>
 </context>
 <context>
@@ -10549,10 +10564,6 @@ Click for the other formulas.</source>
         <translation>样本</translation>
     </message>
     <message>
-        <source>The folder itself was not opened</source>
-        <translation>该文件夹本身未能打开</translation>
-    </message>
-    <message>
         <source>Stop</source>
         <translation>停止</translation>
     </message>
@@ -10575,6 +10586,18 @@ Click for the other formulas.</source>
     <message>
         <source>Run all inputs</source>
         <translation>运行全部输入</translation>
+    </message>
+    <message>
+        <source>those of the folder</source>
+        <translation>文件夹中的数量</translation>
+    </message>
+    <message>
+        <source>Inputs to plan for</source>
+        <translation>要规划的输入数</translation>
+    </message>
+    <message>
+        <source>The folder holds no record that Clusterloom reads.</source>
+        <translation>该文件夹中没有 Clusterloom 能读取的记录。</translation>
     </message>
 </context>
 <context>

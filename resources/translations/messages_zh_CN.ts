@@ -42,6 +42,8 @@
   <translation>%2 的 %1 与该接收操作的%select{组|标签}3不同。</translation></message>
 <message><source> The last row takes the %1 inputs as its sample.</source>
   <translation>最后一行以这 %1 个输入为样本。</translation></message>
+<message><source> With fewer than six inputs or seeds in a row, Wilcoxon's test cannot show a difference.</source>
+  <translation>一行的输入或种子少于六个时，Wilcoxon 检验无法显示差异。</translation></message>
 <message><source> and %1 are paused for lack of memory, such as %2 with %3 that it cannot spill</source>
   <translation>，%1 个因内存不足而暂停，如 %2，它有 %3 无法溢写</translation></message>
 <message><source> and %1 jitter</source>
@@ -350,6 +352,8 @@
   <translation>%1 个作业本身是其他文件中的完整工作流，各按一个任务计</translation></message>
 <message><source>%1 %plural{job is listed again and counts|jobs are listed again and count}1 once</source>
   <translation>%1 个作业重复出现，只计一次</translation></message>
+<message><source>%1 %plural{job is|jobs are}1 admitted instead of %2</source>
+  <translation>接纳了 %1 个作业，而不是 %2 个</translation></message>
 <message><source>%1 %plural{job never ran and is no task|jobs never ran and are no tasks}1</source>
   <translation>%1 个作业从未运行，不算任务</translation></message>
 <message><source>%1 %plural{job started before it was submitted; its start counts|jobs started before they were submitted; their starts count}1</source>
@@ -632,6 +636,8 @@
   <translation>%1 个任务从未成功，以最后一次尝试计</translation></message>
 <message><source>%1 %plural{task runs|tasks run}1 in parts, on one node or several</source>
   <translation>%1 个任务分成多份，在一个或多个节点上运行</translation></message>
+<message><source>%1 %plural{task runs|tasks run}1 instead of %2</source>
+  <translation>运行了 %1 个任务，而不是 %2 个</translation></message>
 <message><source>%1 %plural{task says how its time depends on its|tasks say how their time depends on their}1 cores</source>
   <translation>%1 个任务说明了运行时间如何随核心数变化</translation></message>
 <message><source>%1 %plural{task says in how many parts, where or with whom it runs|tasks say in how many parts, where or with whom they run}1</source>
@@ -718,8 +724,8 @@
   <translation>%1 '%2'，%3</translation></message>
 <message><source>%1 '%2': %3</source>
   <translation>%1 '%2'：%3</translation></message>
-<message><source>%1 (%2 %plural{thread|threads}2, %3)</source>
-  <translation>%1（%2 个线程，%3）</translation></message>
+<message><source>%1 (%2 %plural{worker|workers}2, %3)</source>
+  <translation>%1（%2 个工作者，%3）</translation></message>
 <message><source>%1 (%2 of %3)</source>
   <translation>%1（%3 个中的 %2 个）</translation></message>
 <message><source>%1 (%2 times as long)</source>
@@ -784,6 +790,8 @@
   <translation>%1 个 GPU 更好划分，既更快又更便宜：用时 %2，费用 %3。</translation></message>
 <message><source>%1 It has not completed %2 of %3 requests.</source>
   <translation>%1%3 个请求中有 %2 个未完成。</translation></message>
+<message><source>%1 That is for %2 and seed %3.</source>
+  <translation>%1这是 %2 在种子 %3 下的结果。</translation></message>
 <message><source>%1 That is for the first seed.</source>
   <translation>%1 这是第一个种子的情况。</translation></message>
 <message><source>%1 a %2</source><comment>cost</comment>
@@ -1894,8 +1902,6 @@
   <translation>%1：没有区域 '%2'</translation></message>
 <message><source>%1: ok</source>
   <translation>%1：成功</translation></message>
-<message><source>%1: only some of the schedulers kill jobs at their time limits, so they may do different work</source>
-  <translation>%1：只有部分调度器会终止超过时限的作业，它们完成的工作可能不同</translation></message>
 <message><source>%1: other %2</source>
   <translation>%1：其余 %2 个</translation></message>
 <message><source>%1: p = %2</source>
@@ -3554,6 +3560,8 @@
   <translation>保留的答案由较早的版本给出：%1</translation></message>
 <message><source>An input takes %1 on average, with a standard deviation of %2, and the longest of the sample took %3.</source>
   <translation>一个输入平均需要 %1，标准差为 %2，样本中最长的用了 %3。</translation></message>
+<message><source>An instance has %1 %plural{worker|workers}1.</source>
+  <translation>每个实例有 %1 个工作者。</translation></message>
 <message><source>An offer without a lifetime is assumed to last %1.</source>
   <translation>未写使用年限的报价假定可用 %1。</translation></message>
 <message><source>An owner on %node evicts half of its lineage: it has %1, above %2.</source>
@@ -5842,6 +5850,8 @@
   <translation>公式假定全部 %1 个实例都在运行。此表按平均在运行的 %2 个实例计算。</translation></message>
 <message><source>The formulas ignore the prefix cache.</source>
   <translation>公式不考虑前缀缓存。</translation></message>
+<message><source>The formulas use the task times that the scenario states, not the measured ones.</source>
+  <translation>公式使用场景给定的任务时间，而不是实测时间。</translation></message>
 <message><source>The given constants predict the benchmark better than fitted ones, so they stay. A step's time is uncertain by %1.</source>
   <translation>给定的常数对基准测试的预测比拟合的常数更准，因此保留给定的常数。每步耗时的不确定度为 %1。</translation></message>
 <message><source>The goal is assumed%hint{; --goal sets yours}.</source>
@@ -6246,6 +6256,8 @@
   <translation>截止时间为 %1，这次运行按时完成。</translation></message>
 <message><source>The run misses the deadline of %1 by %2.</source>
   <translation>截止时间为 %1，这次运行晚了 %2。</translation></message>
+<message><source>The run misses the deadline of %1, because tasks were dropped.</source>
+  <translation>有任务被丢弃，所以这次运行没能在截止时间 %1 之前完成。</translation></message>
 <message><source>The run of %1 is simulated as %2, although its tasks take as long: it had another order or other limits. Times near its size may be too long.</source>
   <translation>耗时 %1 的那次运行被仿真为 %2，尽管任务时间相同：它的顺序或限制不同。该规模附近的时间可能偏长。</translation></message>
 <message><source>The run stops at %1, unfinished.</source><comment>player</comment>
@@ -10456,8 +10468,6 @@
   <translation>被两次指定为变量</translation></message>
 <message><source>is varied, and the listed schedulers take its place; give one of the two</source>
   <translation>被指定为变量，但列出的调度器会取代它；两者只能给出一个</translation></message>
-<message><source>it admits %1 %plural{job|jobs}1 instead of %2</source>
-  <translation>它接纳了 %1 个作业，而不是 %2 个</translation></message>
 <message><source>it assumes no failures or enclaves, and that all sites send at once over shared links</source>
   <translation>假设没有故障和飞地，且所有站点通过共享链路同时发送</translation></message>
 <message><source>it did not finish</source>

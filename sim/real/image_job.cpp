@@ -60,7 +60,7 @@ std::string measuringComputer(std::uint32_t threads) {
     const auto twoDigits = [](unsigned number) { return (number < 10 ? "-0" : "-") + std::to_string(number); };
     const std::string date = std::to_string(static_cast<int>(day.year())) + twoDigits(static_cast<unsigned>(day.month())) +
                              twoDigits(static_cast<unsigned>(day.day()));
-    return Message("%1 (%2 %plural{thread|threads}2, %3)", {processorName(), threads, date}).english();
+    return Message("%1 (%2 %plural{worker|workers}2, %3)", {processorName(), threads, date}).english();
 }
 
 ScenarioFile withMeasuredTimes(const Scenario& scenario, const ImageTimes& times, std::uint32_t threads) {

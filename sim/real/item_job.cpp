@@ -49,7 +49,9 @@ TimeOverSize fitTimes(const std::vector<double>& allSizes, const std::vector<dou
     const double ofSizes = covarianceOf(sizes, sizes), ofTimes = covarianceOf(times, times);
     const double slope = ofSizes > 0 ? covarianceOf(sizes, times) / ofSizes : 0, explained = slope * slope * ofSizes;
     const double shift = mean(allSizes) - mean(sizes);
-    const bool isSignificant = slope > 0 && count > 3 && explained * (count - 2) > 4 * (ofTimes - explained);
+    // Where the sizes hardly differ, a slope would only repeat the noise.
+    const bool isSignificant = slope > 0 && count > 3 && explained * (count - 2) > 4 * (ofTimes - explained) &&
+                               std::sqrt(explained) > 0.05 * mean(times);
     TimeOverSize fit{.slope = isSignificant && mean(times) + slope * shift > 0 ? slope : 0};
     fit.mean = mean(times) + fit.slope * shift;
     std::vector<double> residuals;
@@ -179,7 +181,8 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
     // The workers of one computer slow each other, and further computers are taken not to.
     const double share = slowdown.factor ? (1 - 1 / *slowdown.factor) / (1 - 1.0 / sample.workers) : 0;
     if (share >= 0.001)
-        job.file.taskChanges.contention = {sample.workers, sample.workers, {{kItemKind, std::round(1000 * share) / 1000}}, {}};
+        job.file.taskChanges.contention = {
+            sample.workers, sample.workers, {{kItemKind, std::round(1000 * share) / 1000}}, {}, true};
     if (!slowdown.doubt.empty()) job.warnings.push_back(slowdown.doubt);
 
     job.findings = {
@@ -235,7 +238,8 @@ Result<ItemPrediction> predictItems(const ScenarioFile& file, std::uint32_t work
         if (order > 0) continue;
         const TaskGraph& graph = *(*scenario)->graph;
         found.simulated = *makespan;
-        found.formula = areaBound(graph, *(*scenario)->platform);
+        found.bound = areaBound(graph, *(*scenario)->platform);
+        found.serial = found.bound * workers;
         for (std::size_t task = 0; task < graph.taskCount(); ++task) found.items += graph.itemCount(TaskId(task));
     }
     return found;

@@ -40,7 +40,8 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file);
 struct ItemPrediction {
     std::uint64_t items = 0;
     std::uint32_t workers = 1;
-    double formula = 0;  // the work over the workers
+    double serial = 0;  // the sum of all inputs' times
+    double bound = 0;   // that sum over the workers
     double simulated = 0;
     double low = 0, high = 0;  // by the error of the sample, and by other orders of the items
 

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """commands.py PROGRAM [SEED]: predicts three commands on 200 files from a sample of 20, and runs them on one and two workers.
 
-xz is bound by the processor, sha256sum of files outside the page cache by memory and disk, and curl by a slow local server. The real
-runs are those of xargs, so the truth shares no code with the product. Run it on an idle computer.
+xz is bound by the processor, sha256sum of files outside the page cache by the disk, and curl by a slow local server.
+The real runs are those of xargs, so the truth shares no code with the product. Run it on an idle computer.
 """
 import http.server
 import json
@@ -64,13 +64,14 @@ def main() -> None:
             write_inputs(inputs, rng, median)
             for workers in (1, 2):
                 drop_from_cache(inputs)
-                said = json.loads(subprocess.check_output([program, "real", "--command", command, "--inputs", inputs, "--json",
-                                                           f"--sample={SAMPLE}", f"--workers={workers}"], stderr=subprocess.DEVNULL))
+                words = [program, "real", "--command", command, "--inputs", inputs, f"--sample={SAMPLE}", f"--workers={workers}"]
+                said = json.loads(subprocess.check_output([*words, "--json"], stderr=subprocess.DEVNULL))
                 real, again = (time_with_xargs(command, inputs, workers) for _ in range(2))
-                low, high = said["range"]["low"], said["range"]["high"]
-                print(f"{command.split()[0]:10} {workers} workers: predicted {said['predicted']:.1f} s ({low:.1f} to {high:.1f}), "
-                      f"real {real:.1f} s, {100 * (said['predicted'] / real - 1):+.1f} %, {'in' if low <= real <= high else 'OUT OF'} "
-                      f"range{', busy' * said['measured']['busy']}; a second real run took {again:.1f} s", flush=True)
+                predicted, low, high = said["predicted"], said["range"]["low"], said["range"]["high"]
+                print(f"{command.split()[0]:10} {workers} workers: predicted {predicted:.1f} s ({low:.1f} to {high:.1f}), "
+                      f"real {real:.1f} s, {100 * (predicted / real - 1):+.1f} %, "
+                      f"{'in' if low <= real <= high else 'OUT OF'} range{', busy' * said['measured']['busy']}; "
+                      f"a second real run took {again:.1f} s", flush=True)
 
 
 if __name__ == "__main__":

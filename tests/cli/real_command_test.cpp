@@ -97,7 +97,7 @@ TEST_F(RealCommand, AnInterruptEndsTheChildren) {
 TEST_F(RealCommand, APlanHasTheSizeTheRangeAndTheMemory) {
     folder_.write("job.json", R"({"clusterloom": 1, "scheduler": "fifo", "platform": "star[nodes=1,cores=4,memory=16GB]",
         "workload": "items[items=100,time=2s,memory=3GB,max-partitions=2000]", "real": {"workers": 4},
-        "contention": {"cores": 4, "most": 4, "steps": [{"kind": "item", "share": 0.2}]},
+        "contention": {"cores": 4, "most": 4, "perNode": true, "steps": [{"kind": "item", "share": 0.2}]},
         "measured": {"computer": "a desktop", "work": "2s", "items": 30, "error": 0.1}})");
     const std::string plan = "plan job.json --set workload.items=1000000 --deadline 8h --no-assumptions";
     const std::string answer = run(plan).output;
@@ -107,9 +107,15 @@ TEST_F(RealCommand, APlanHasTheSizeTheRangeAndTheMemory) {
     EXPECT_THAT(answer, HasSubstr("1000000 items, and a node has 4 cores"));
     // One node needs 1,389 h, which no day of the week can say.
     EXPECT_THAT(run(plan + " --set workload.items=10000000 --begins 22:00").output, HasSubstr("57.9 d"));
-    EXPECT_TRUE(run(plan + " --set platform.memory=7GB").output.starts_with("35 nodes"));
+    // Two inputs at once take 1.8 s each, and one alone 1.7 s, on any number of nodes.
+    EXPECT_THAT(run(plan + " --set platform.memory=7GB").output, testing::StartsWith("32 nodes"));
+    EXPECT_THAT(run(plan + " --cores 1").output, testing::StartsWith("60 nodes"));
+    const std::string rate = "plan job.json --rate 5 --goal 'p99 < 10 s' --runs 5 --no-assumptions";
+    EXPECT_THAT(run(rate).output, testing::StartsWith("3 instances"));
+    EXPECT_THAT(run(rate + " --cores 1").output, testing::StartsWith("9 instances"));
+    EXPECT_THAT(run(rate + " --set platform.memory=4GB").output, testing::StartsWith("9 instances"));
+    EXPECT_THAT(run(rate + " --set platform.memory=1GB").errors, HasSubstr("no node can run it"));
     EXPECT_TRUE(run(plan + " --set workload.items=100000000").output.starts_with("1737 nodes"));
-    EXPECT_THAT(run("plan job.json --rate 5 --goal 'p99 < 10 s' --no-assumptions").output, testing::StartsWith("3 instances"));
 }
 
 TEST(PlanGoal, ALimitInAnotherUnitIsMetByTheSameTime) {

@@ -33,7 +33,8 @@ class Real(unittest.TestCase):
                     print(os.getpid(), file=calls)
                 if len(data) == 39:
                     raise ValueError("too long")
-            scenario, report = clusterloom.measure(convert, [bytes(size) for size in range(40)], workers=2, sample=10, run_all=True)
+            inputs = [bytes(size) for size in range(40)]
+            scenario, report = clusterloom.measure(convert, inputs, workers=2, sample=10, run_all=True)
             callers = log.read_text().split()
         self.assertEqual((len(callers), len(set(callers) - {str(os.getpid())})), (10 + 10 + 40, 2))
         self.assertEqual((report["items"], report["failed"]), (40, 1))

@@ -78,16 +78,16 @@ int printOutcome(const RealOptions& options, const CommandOutcome& outcome) {
         announce(predicted->sentence(real));
         printRaw(writeTableCsv(runs, "\n", 6));
     } else if (options.json) {
-        ReportValue data =
-            ReportValue::object({{"answer", predicted->sentence(real)},
-                                 {"items", predicted->items},
-                                 {"workers", predicted->workers},
-                                 {"formula", predicted->formula},
-                                 {"predicted", predicted->simulated},
-                                 {"range", ReportValue::object({{"low", predicted->low}, {"high", predicted->high}})},
-                                 {"makespan", real ? ReportValue(*real) : ReportValue()},
-                                 {"failed", outcome.results.unreadable.size()},
-                                 {"notes", outcome.job.findings}});
+        ReportValue data = ReportValue::object(
+            {{"answer", predicted->sentence(real)},
+             {"items", predicted->items},
+             {"workers", predicted->workers},
+             {"formula", ReportValue::object({{"serialTotal", predicted->serial}, {"areaBound", predicted->bound}})},
+             {"predicted", predicted->simulated},
+             {"range", ReportValue::object({{"low", predicted->low}, {"high", predicted->high}})},
+             {"makespan", real ? ReportValue(*real) : ReportValue()},
+             {"failed", outcome.results.unreadable.size()},
+             {"notes", outcome.job.findings}});
         if (options.input.empty()) data["measured"] = outcome.job.data;
         if (options.answers) data["answers"] = runs.data();
         printData(data);
@@ -98,7 +98,8 @@ int printOutcome(const RealOptions& options, const CommandOutcome& outcome) {
         ReportTable table(
             {{"", Text("answer")}, {"", Text("makespan"), seconds}, {"", Text("difference")}, {"", Text("method")}});
         const auto difference = [&](double time) { return real ? percentDifference(time, *real) : std::string(); };
-        table.add({"formula", predicted->formula, difference(predicted->formula), "inputs x mean time / workers"});
+        table.add({"formula", predicted->serial, "", "one input after the other"});
+        table.add({"lower bound", predicted->bound, difference(predicted->bound), "that time over the workers"});
         table.add({"simulation", predicted->simulated, difference(predicted->simulated), "a free worker takes the next input"});
         if (real) table.add({"real run", *real, "", "measured just now"});
         answers.table(std::move(table));
@@ -142,6 +143,8 @@ int runKeptCommandJob(const RealOptions& options) {
     if (!real.command.empty() && real.command != options.command)
         reportWarning(Message("the prediction is that of another command: %1", {real.command}));
     warnOfUnused("--platform --nodes --cores --network", "the command runs on this computer, with --workers");
+    if (options.overrides.sets("platform"))
+        reportWarning(Message("settings of the platform are not used: the command runs on this computer"));
     real.kernel = {"command", {}};
     real.command = options.command;
     if (!options.inputs.empty()) real.inputs = absolutePath(options.inputs);

@@ -13,6 +13,7 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "core/results/prediction/three_answers.h"
+#include "core/scenario/workload/measured_model.h"
 #include "core/systems/system.h"
 
 namespace loom {
@@ -41,6 +42,12 @@ QString failedRequestsSentence(const Run& simulated, const Run* real) {
     return real == nullptr ? AnswersText::tr("Failed requests are left out: %1 in the simulation.").arg(count)
                            : AnswersText::tr("Failed requests are left out: %1 in the simulation, and %2 in the real run.")
                                  .arg(count, toQString(formatNumber(failedIn(real), 15)));
+}
+
+QString errorOfSample(const ScenarioFile& file) {
+    const double error = hasMeasuredTimes(file) ? file.of<MeasuredModel>().error : 0;
+    return error > 0 ? AnswersText::tr("The sample's mean time may be off by %1 %.").arg(toQString(formatNumber(100 * error, 2)))
+                     : QString();
 }
 
 // For a load that queueing formulas do not describe, such as an overload or a backlog. `real` may be null.
@@ -114,7 +121,7 @@ Headline AnswersText::sentence() const {
     }
     if (!shown_.real)
         return {tr("The formula says %1, the simulation %2.").arg(figure(shown_.formula), figure(shown_.simulation)),
-                joinedSentences({jobText(), failed})};
+                joinedSentences({jobText(), failed, errorOfSample(simulated_.scenario->file)})};
     const QString pattern = real_->at.isValid() ? tr("The simulation says %1, this computer needed %2.")
                                                 : tr("The simulation says %1, the saved run needed %2.");
     QString text = pattern.arg(figure(shown_.simulation), figure(*shown_.real));
@@ -127,7 +134,8 @@ Headline AnswersText::sentence() const {
             text = joinedSentences({text, wording_.stepToReal(largest, *answers_, shown_.scale).text});
     }
     if (const KernelResults& results = real_->job.real.results; !results.files.empty() && !simulated_.scenario->system)
-        return {tr("%1, in %2.").arg(messageText(results.summary), figure(*shown_.real)), text};
+        return {tr("%1, in %2.").arg(messageText(results.summary), figure(*shown_.real)),
+                joinedSentences({text, errorOfSample(simulated_.scenario->file)})};
     return {text, joinedSentences({jobText(), wording_.checkedResult(*real_), failed})};
 }
 
@@ -190,9 +198,7 @@ std::vector<AnswerLine> AnswersText::lines() const {
             shown_.formula);
         addSteps(shown_.toSimulation, &AnswersWording::stepToSimulation);
         addAnswer({simulation, tr("Simulation"), wording_.workers(workers),
-                   !calibrated_                                                   ? tr("on the scenario's cluster")
-                   : real_->job.calibration.sample == Calibration::Sample::inputs ? tr("with the times of the sample")
-                                                                                  : wording_.calibratedSimulation()},
+                   calibrated_ ? wording_.calibratedSimulation() : tr("on the scenario's cluster")},
                   shown_.simulation);
         addSteps(shown_.toReal, &AnswersWording::stepToReal);
     }
@@ -203,11 +209,7 @@ std::vector<AnswerLine> AnswersText::lines() const {
     return lines;
 }
 
-QString AnswersText::whySameJob() const {
-    if (calibrated_) return wording_.calibration(*real_);
-    if (!runsCommand(simulated_.scenario->file)) return wording_.plannedCalibration();
-    return tr("The formula and the simulation use the times of the sample. A measurement runs the command for every input.");
-}
+QString AnswersText::whySameJob() const { return calibrated_ ? wording_.calibration(*real_) : wording_.plannedCalibration(); }
 
 QString AnswersText::leftOut() const {
     QString text = calibrated_ ? QString() : wording_.assumptions();

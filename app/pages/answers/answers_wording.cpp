@@ -10,6 +10,28 @@ namespace {
 
 QString onScale(double seconds, const ShownScale& scale) { return toQString(scale.text(scale.round(seconds))); }
 
+class CommandWording final : public AnswersWording {
+    Q_DECLARE_TR_FUNCTIONS(CommandWording)
+
+public:
+    [[nodiscard]] bool canSpin() const override { return false; }
+    [[nodiscard]] QString calibratedSimulation() const override { return tr("with the times of the sample"); }
+    [[nodiscard]] QString plannedCalibration() const override {
+        return tr("The formula and the simulation use the times of the sample. A measurement runs the command for every input.");
+    }
+    [[nodiscard]] QString calibration(const RealAnswer&) const override {
+        return tr("The formula and the simulation use the times of the earlier sample, and nothing of this run.");
+    }
+    [[nodiscard]] Headline stepToReal(const AnswerStep& step, const ThreeAnswers& answers,
+                                      const ShownScale& scale) const override {
+        Headline words = AnswersWording::stepToReal(step, answers, scale);
+        if (step.cause == StepCause::work)
+            words.text = step.shown > 0 ? tr("Inputs took longer than the sample predicted.")
+                                        : tr("Inputs were faster than the sample predicted.");
+        return words;
+    }
+};
+
 }  // namespace
 
 bool AnswersWording::hasKernel() const { return true; }
@@ -45,8 +67,6 @@ QString AnswersWording::calibration(const RealAnswer& real) const {
             "The saved run states what one worker alone needed. Formula and simulation divide that time among the tasks by their "
             "durations.");
     }
-    if (calibration.sample == Calibration::Sample::inputs)
-        return tr("The formula and the simulation use the times of the earlier sample, and nothing of this run.");
     const auto size = static_cast<int>(calibration.sampleSize);
     const QString each = briefSeconds(calibration.secondsEach);
     QString text = tr("Each task spins for a stated processor time.");
@@ -146,8 +166,10 @@ Headline AnswersWording::stepToReal(const AnswerStep& step, const ThreeAnswers& 
 
 const AnswersWording& answersWordingOf(const Run* simulated) {
     static const AnswersWording ofTasks;
+    static const CommandWording ofCommands;
     const AnswersWording* own = simulated != nullptr ? askFeatures(&Feature::answersWording, *simulated->scenario) : nullptr;
-    return own != nullptr ? *own : ofTasks;
+    if (own != nullptr) return *own;
+    return simulated != nullptr && runsCommand(simulated->scenario->file) ? ofCommands : ofTasks;
 }
 
 }  // namespace loom

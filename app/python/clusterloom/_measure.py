@@ -36,7 +36,8 @@ class Measurement(NamedTuple):
 
 def _processor_seconds() -> float:
     """Of this process and its ended children."""
-    return sum(each.ru_utime + each.ru_stime for each in map(resource.getrusage, (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)))
+    usages = map(resource.getrusage, (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
+    return sum(each.ru_utime + each.ru_stime for each in usages)
 
 
 def _seconds_of_others() -> float:
@@ -108,9 +109,10 @@ def _time_function(function: Callable[[Any], object], inputs: Sequence[Any], wor
     sizes = [_size_of(each) for each in inputs]
     chosen = _sample_of(sizes, sample or max(_USUAL_SAMPLE, 4 * workers), seed)
     again = chosen[::math.ceil(len(chosen) / _USUAL_SAMPLE)] if min(workers, len(chosen)) > 1 else []
-    times: dict[str, Any] = {"name": getattr(function, "__name__", "function"), "sizes": sizes, "workers": min(workers, len(chosen))}
-    print(f"The function really runs: once for each of {len(chosen)} of the {len(inputs)} inputs, and again for {len(again)} of these"
-          + (", and then once for every input." if run_all else "."), file=sys.stderr)
+    times: dict[str, Any] = {"name": getattr(function, "__name__", "function"), "sizes": sizes,
+                             "workers": min(workers, len(chosen))}
+    print(f"The function really runs: once for each of {len(chosen)} of the {len(inputs)} inputs,",
+          f"and again for {len(again)} of these{', and then once for every input' * run_all}.", file=sys.stderr)
     context, pipes, processes = multiprocessing.get_context("fork"), [], []
     begin, others = time.perf_counter(), _seconds_of_others()
     try:
@@ -150,8 +152,9 @@ def measure(work: str | Callable[[Any], object], inputs: str | os.PathLike[str] 
             sample: int = 0, seed: int = 1, run_all: bool = False) -> Measurement:
     """Really runs a command or a function on a sample of its inputs, and predicts the time of all of them.
 
-    `work` is a line for the shell in which {} is a file, or a function of one input. `inputs` is a folder; a function also takes
-    any list. Each input of the sample runs at most twice: on all `workers`, and on one. `run_all` then runs every input once more.
+    `work` is a line for the shell in which {} is a file, or a function of one input. `inputs` is a folder; a function also
+    takes any list. Each input of the sample runs at most twice: on all `workers`, and on one. `run_all` then runs every input
+    once more.
     """
     if workers < 0 or sample < 0:
         raise Error("", "", "workers and sample cannot be negative")
@@ -170,8 +173,8 @@ def measure(work: str | Callable[[Any], object], inputs: str | os.PathLike[str] 
             times = _time_function(work, items, workers or os.cpu_count() or 1, sample, seed, run_all)
             timings.write_text(json.dumps(times, separators=(",", ":")))
             words, workers = [f"--timings={timings}"], times["workers"]
-        done = subprocess.run([path, "real", *words, *[f"--workers={workers}"] * (workers > 0), f"--seed={seed}", "--keep-as", job,
-                               "--json"], stdin=subprocess.DEVNULL, capture_output=True)
+        words += [*[f"--workers={workers}"] * (workers > 0), f"--seed={seed}", "--keep-as", job, "--json"]
+        done = subprocess.run([path, "real", *words], stdin=subprocess.DEVNULL, capture_output=True)
         if not done.stdout:
             raise _window.failure(path, done.returncode, done.stderr, folder)
         for sentence in _window.sentences(done.stderr, "warning", folder):

@@ -198,6 +198,8 @@ ReportSection formulasSection(const RunSectionInput& input) {
     table.add({input.run().world == WorldKind::real ? Text("real run") : Text("simulation"), makespan});
     ReportSection section(Text("The answers side by side"));
     section.table(std::move(table));
+    if (input.run().world == WorldKind::real)
+        section.line(Text("The formulas use the task times that the scenario states, not the measured ones."));
     if (input.isForPage()) section.paragraph(joinSentences(makespanFormulaLegend()));
     return section;
 }

@@ -66,6 +66,11 @@ void describeContention(Fields& f, TaskContention& contention) {
                 .whole(own.cores, 1, kMaxCores);
             inner.key("most", "the cores that the tasks can keep busy, beyond which they get no slower; 0 is any number")
                 .whole(own.most, 0, kMaxCores);
+            inner
+                .key(
+                    "perNode",
+                    "only the tasks of one node slow each other, so 'cores' and 'most' count those that the largest runs at once")
+                .boolean(own.isPerNode);
             inner.key("steps", "the kinds of task that get slower")
                 .objects("slowedStep", own.steps, [](Fields& keys, TaskContention::Step& step) {
                     keys.key("kind", "the kind of the tasks").required().text(step.kind);

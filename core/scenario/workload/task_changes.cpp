@@ -1,6 +1,7 @@
 #include "core/scenario/workload/task_changes.h"
 
 #include <algorithm>
+#include <cmath>
 #include <map>
 #include <set>
 #include <utility>
@@ -136,6 +137,19 @@ std::vector<bool> speedUpSteps(const Scenario& scenario, std::vector<double>& fa
     return fitsSteps;
 }
 
+// Of tasks that take one core each, and as much memory as the largest.
+double mostTasksOnNode(const Scenario& scenario) {
+    double memory = 0, most = 1;
+    for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task)
+        memory = std::max(memory, scenario.graph->memory(TaskId(task)));
+    for (std::size_t index = 0; index < scenario.platform->nodeCount(); ++index) {
+        const NodeInfo& node = scenario.platform->node(NodeId(index));
+        most = std::max(
+            most, std::min<double>(node.cores, memory > 0 && node.memory > 0 ? std::floor(node.memory / memory) : HUGE_VAL));
+    }
+    return most;
+}
+
 // Today's list of tests may lack files that the runs had.
 void warnOfUnknownKinds(Scenario& scenario) {
     const std::vector<TaskContention::Step>& steps = scenario.file.taskChanges.contention.steps;
@@ -193,7 +207,8 @@ Status applyTaskChanges(Scenario& scenario) {
             work * (limits[task] != nullptr && limits[task]->cores > 0 ? std::min<double>(cores, limits[task]->cores) : cores);
     }
     scenario.requestShare = asked > 0 ? left / asked : 1;
-    const double busyCores = scenario.platform->totalCores() / scenario.requestShare;
+    const double busyCores =
+        changes.contention.isPerNode ? mostTasksOnNode(scenario) : scenario.platform->totalCores() / scenario.requestShare;
     const std::vector<double> slowdowns =
         slowdownsOfKinds(changes.contention, *scenario.graph, contendingCores(changes.contention, *scenario.graph, busyCores));
     const std::shared_ptr<const TaskGraph> whole = scenario.graph;

@@ -48,6 +48,7 @@ struct TaskContention {
     std::uint32_t most = 0;   // cores that the tasks can keep busy; 0: any number
     std::vector<Step> steps;
     std::vector<Record> runs;
+    bool isPerNode = false;  // the cores count the tasks that one node runs at once
     friend bool operator==(const TaskContention&, const TaskContention&) = default;
 };
 // What is changed of the tasks after their graph has been made.

@@ -25,9 +25,14 @@ std::vector<Setting> settingsOfServiceRate(const ScenarioFile& file, const std::
     const Result<MeasuredCluster>& cluster = variation.cluster(nullptr);
     if (!params || !cluster) return {};
     const bool isOfImages = job->name == "image-recognition";
-    const std::string time = isOfImages
-                                 ? formatQuantity((params->number("work") + params->number("load-work")) / 1e9, Dimension::time)
-                                 : params->text("time");
+    // The time of an item depends on how many a node runs at once.
+    ScenarioFile single = file;
+    if (!isOfImages) std::get<Spec>(single.workload).set("items", "1");
+    const Result<ScenarioPtr> item = resolveScenario(single);
+    if (!item)
+        return {{"workload", std::get<Spec>(single.workload).text()}};  // resolving the plan's scenario then names the cause
+    const double work = isOfImages ? params->number("work") + params->number("load-work") : (*item)->graph->work(TaskId(0));
+    const std::string time = formatQuantity(work / 1e9, Dimension::time);
     double workers = cluster->measures.cores;
     if (const double memory = isOfImages ? 0 : params->number("memory"); memory > 0 && cluster->measures.memory > 0)
         workers = std::clamp(std::floor(cluster->measures.memory / memory), 1.0, workers);

@@ -36,7 +36,7 @@ TEST(ItemJob, TheRangeHoldsTheTruthOnOneAndTwoWorkers) {
         double total = 0;
         const ItemJob job = itemJobOf(sampleOfKnownTimes(seed, total), {});
         const ItemPrediction one = *predictItems(job.file, 1), two = *predictItems(job.file, 2);
-        EXPECT_NEAR(2 * two.formula / one.formula, 1.25, 0.005);
+        EXPECT_NEAR(two.serial / one.serial, 1.25, 0.005);
         within += one.low <= total / 1.25 && total / 1.25 <= one.high && two.low <= total / 2 && total / 2 <= two.high ? 1 : 0;
     }
     EXPECT_GE(within, 18);

@@ -55,9 +55,18 @@ PlanKeys keysOfRequest(const PlanRequest& request, const ScenarioFile& file) {
 
 std::vector<Setting> takeRateOfRequest(PlanRequest& request, const ScenarioFile& file) {
     const auto rate = request.serving.find("rate");
+    if (rate == request.serving.end()) return {};
+    // The nodes that the options give decide how many workers an instance has.
+    const Overrides& given = request.input.overrides;
+    Overrides ofNodes;
+    if (!given.platform.empty()) ofNodes.settings.push_back("platform=" + given.platform);
+    for (const std::string& word : given.settings)
+        if (word.starts_with("cluster.") || word.starts_with("platform")) ofNodes.settings.push_back(word);
+    ScenarioFile sized = file;
+    if (file.system || !applySettings(ofNodes, sized, {.warn = [](const Message&) {}})) sized = file;
     for (const SimFeature& feature : simFeatures()) {
-        if (rate == request.serving.end() || feature.settingsOfRate == nullptr) continue;
-        std::vector<Setting> settings = feature.settingsOfRate(file, rate->second);
+        if (feature.settingsOfRate == nullptr) continue;
+        std::vector<Setting> settings = feature.settingsOfRate(sized, rate->second);
         if (settings.empty()) continue;
         std::vector<std::string>& words = request.input.overrides.settings;
         for (auto place = words.begin(); const Setting& each : settings)

@@ -8,6 +8,7 @@
 #include "core/base/units.h"
 #include "core/results/trace/metrics/job_times.h"
 #include "core/scenario/cluster/cluster_settings.h"
+#include "core/scenario/workload/measured_model.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "sim/features/planning/subject/calibrate/log_record.h"
 #include "sim/features/planning/subject/default_question.h"
@@ -367,7 +368,9 @@ private:
 
     void splitTime() {
         summary_.partsTitle = subject_.waits ? Text("Why jobs waited") : Text("Where the time goes");
-        if (!result_.answer().isOverloaded && result_.answer().bounds.sharedTime == 0)
+        // A sampled command counts as computing even while it waits.
+        if (!result_.answer().isOverloaded && result_.answer().bounds.sharedTime == 0 &&
+            subject_.file->of<MeasuredModel>().items == 0)
             summary_.parts = result_.usualRun.timeParts;
         if (!subject_.waits) return;
         constexpr Text kCauses[kWaitCauses]{Text("too few nodes were free"), Text("limits on users and queues"),

@@ -358,7 +358,13 @@ Message measuredJobSentence(const PlanResult& result) {
     };
     const double cores = at(kClusterCores, "platform.cores", subject.cluster.cores);
     Message source = measurementSentence(*subject.file, speedOfAnswer(result), cores);
-    if (!hasMeasuredTimes(*subject.file) || subject.isMixed || subject.scenario->system != nullptr) return source;
+    if (!hasMeasuredTimes(*subject.file) || subject.isMixed) return source;
+    if (subject.scenario->system != nullptr) {
+        const std::string* workers = std::get<Spec>(subject.file->workload).find("workers");
+        if (workers == nullptr) return source;
+        const double count = at("workload.workers", "workload.workers", settingNumber(*workers));
+        return joinSentences({Message("An instance has %1 %plural{worker|workers}1.", {std::llround(count)}), source});
+    }
     const TaskGraph& graph = *subject.scenario->graph;
     double items = 0;
     for (TaskId task(0); task.index() < graph.taskCount(); ++task.value)
