@@ -28,7 +28,7 @@ std::string pathOfModule(const FilesBeside& beside, const std::string& folder, c
     for (std::size_t dot = module.find('.', 1); dot != std::string::npos; dot = module.find('.', dot + 1))
         if (const std::string inner = folder + module.substr(0, dot) + "/"; beside.hasFolder(inner))
             if (std::string path = pathOfModule(beside, inner, module.substr(dot + 1)); !path.empty()) return path;
-    return module.empty() || folder.empty() || !beside.hasFolder(folder + module) ? "" : folder + module;
+    return module.empty() || folder.empty() || folder == "../" || !beside.hasFolder(folder + module) ? "" : folder + module;
 }
 
 }  // namespace
