@@ -338,6 +338,10 @@
         <source>The sample&apos;s mean time may be off by %1 %.</source>
         <translation>样本的平均时间可能有 %1% 的偏差。</translation>
     </message>
+    <message>
+        <source>%1 inputs</source>
+        <translation>%1 个输入</translation>
+    </message>
 </context>
 <context>
     <name>AnswersWording</name>
@@ -5527,7 +5531,7 @@
     </message>
     <message>
         <source>Unlike %1, your schedule is a fixed plan.</source>
-        <translation>与 %1 不同，你的调度是固定的计划。</translation>
+        <translation>与 %1 不同，你的调度方案是固定的。</translation>
     </message>
     <message>
         <source>The job has more images than the scenario, so that it lasts long enough to watch.</source>
@@ -10581,7 +10585,7 @@ Click for the other formulas.</source>
     </message>
     <message>
         <source>This command really runs, once for each input in %1. It can do all that you can, such as deleting your files.</source>
-        <translation>这条命令会真实运行，对 %1 中的每个输入各运行一次。你能做的它都能做，例如删除你的文件。</translation>
+        <translation>这条命令会实际运行，对 %1 中的每个输入各运行一次。你能做的它都能做，例如删除你的文件。</translation>
     </message>
     <message>
         <source>Run all inputs</source>

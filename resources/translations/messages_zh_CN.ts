@@ -791,7 +791,7 @@
 <message><source>%1 It has not completed %2 of %3 requests.</source>
   <translation>%1%3 个请求中有 %2 个未完成。</translation></message>
 <message><source>%1 That is for %2 and seed %3.</source>
-  <translation>%1这是 %2 在种子 %3 下的结果。</translation></message>
+  <translation>%1 这是 %2 在种子 %3 下的结果。</translation></message>
 <message><source>%1 That is for the first seed.</source>
   <translation>%1 这是第一个种子的情况。</translation></message>
 <message><source>%1 a %2</source><comment>cost</comment>
@@ -5751,7 +5751,7 @@
 <message><source>The combiner of %task leaves %1 of %2.</source>
   <translation>%task 的合并器把 %2 缩减为 %1。</translation></message>
 <message><source>The command really runs: once for each of %1 of the %2 inputs, on %3 %plural{worker|workers}3.</source>
-  <translation>命令会真实运行：在 %3 个工作者上，对 %2 个输入中的 %1 个各运行一次。</translation></message>
+  <translation>命令会实际运行：在 %3 个工作者上，对 %2 个输入中的 %1 个各运行一次。</translation></message>
 <message><source>The command serves only text, because pictures need --max-num-batched-tokens of at least %1.</source>
   <translation>此命令只处理文本，因为图片要求 --max-num-batched-tokens 至少为 %1。</translation></message>
 <message><source>The computer was busy: other programs took %1 of its cores, so the times may be too long.</source>
@@ -6270,8 +6270,6 @@
   <translation>这些运行难以说明超过 %1 时的情况。</translation></message>
 <message><source>The sample of %1 is too small to be sure of the mean within 10 %. Take about %2 inputs%hint{, with --sample %2}.</source>
   <translation>%1 个输入的样本太小，无法把均值确定在 10% 以内。请取约 %2 个输入%hint{，即使用 --sample %2}。</translation></message>
-<message><source>The sample shows no dependence of the time on the input's size.</source>
-  <translation>样本没有显示时间与输入大小有关。</translation></message>
 <message><source>The scaled speed-up is %1 − %2 × (%1 − 1) = %3.</source>
   <translation>扩展加速比为 %1 − %2 × (%1 − 1) = %3。</translation></message>
 <message><source>The scenario checks neither clients nor invariants, so only errors could be found.</source>
@@ -6348,6 +6346,8 @@
   <translation>仿真器无法在此浏览器中继续运行（%1）。</translation></message>
 <message><source>The simulator is starting…</source><comment>player</comment>
   <translation>仿真器正在启动…</translation></message>
+<message><source>The size of an input makes little or no difference to its time.</source>
+  <translation>输入的大小对其用时影响很小或没有影响。</translation></message>
 <message><source>The snapshot finds %select{%1 instead of %2|all %2}4, of which %3 %select{is|are}5 in transit.</source>
   <translation>快照%select{得到 %1，而不是 %2|得到全部 %2}4，其中 %3 在途。</translation></message>
 <message><source>The snapshot is not finished: not every process has had all its markers.</source>
@@ -6410,6 +6410,8 @@
   <translation>时间为 %1 × (%2 + (1 − %2) / %3) = %4 s，加速比为 %1 / %4 = %5，效率为 %5 / %3 = %6。</translation></message>
 <message><source>The time to repair has no effect, because no node fails at random.</source>
   <translation>修复时间没有影响，因为没有节点会随机故障。</translation></message>
+<message><source>The times are assumed to be lognormal, so a high percentile may be longer: one input of the sample took %1.</source>
+  <translation>假定时间服从对数正态分布，因此高百分位数可能更长：样本中有一个输入用了 %1。</translation></message>
 <message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads.</source>
   <translation>时间是 %1 处理 %2 张图像的时间，在 %3 上测得。一个 %4 的核心代表它的一个线程。</translation></message>
 <message><source>The times below are simulated%hint{; 'clusterloom plan' starts from the recorded waits}.</source>

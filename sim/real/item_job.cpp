@@ -177,7 +177,8 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
                                     .work = time,
                                     .items = static_cast<std::uint32_t>(sample.together.size()),
                                     .error = std::round(1000 * std::hypot(fit.error, noise)) / 1000,
-                                    .isBusy = isBusy};
+                                    .isBusy = isBusy,
+                                    .longest = std::ceil(1e4 * fit.longest) / 1e4};
     // The workers of one computer slow each other, and further computers are taken not to.
     const double share = slowdown.factor ? (1 - 1 / *slowdown.factor) / (1 - 1.0 / sample.workers) : 0;
     if (share >= 0.001)
@@ -189,7 +190,7 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
         Message("An input takes %1 on average, with a standard deviation of %2, and the longest of the sample took %3.",
                 {formatDuration(fit.mean), formatDuration(spread * fit.mean), formatDuration(fit.longest)}),
         fit.slope > 0 ? Message("The time grows by %1 with each MB of the input.", {formatDuration(1e6 * fit.slope)})
-                      : Message("The sample shows no dependence of the time on the input's size."),
+                      : Message("The size of an input makes little or no difference to its time."),
         Message("While it runs, it keeps %1 of a core busy and needs at most %2 of memory.", {percentOf(cores), peak})};
     if (slowdown.factor)
         job.findings.push_back(*slowdown.factor < 1.005 ? Message("The %1 workers do not slow each other.", {sample.workers})
@@ -213,14 +214,15 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
 }
 
 Message ItemPrediction::sentence(std::optional<double> real) const {
-    const std::string from = formatDuration(low), to = formatDuration(high);
+    const std::string from = formatDuration(low, 3, real.value_or(0)), to = formatDuration(high, 3, real.value_or(0));
     if (!real)
         return Message("%1 %plural{input takes|inputs take}1 about %2 on %3 %plural{worker|workers}3. Expect %4 to %5.",
                        {items, formatDuration(simulated), workers, from, to});
     return Message(
         "%1 %plural{input|inputs}1 took %2 on %3 %plural{worker|workers}3. The prediction was %4, and the run is "
         "%select{outside|within}5 its range of %6 to %7.",
-        {items, formatDuration(*real), workers, formatDuration(simulated), low <= *real && *real <= high, from, to});
+        {items, formatDuration(*real, 3, *real > simulated ? high : low), workers, formatDuration(simulated),
+         low <= *real && *real <= high, from, to});
 }
 
 Result<ItemPrediction> predictItems(const ScenarioFile& file, std::uint32_t workers) {
@@ -240,7 +242,7 @@ Result<ItemPrediction> predictItems(const ScenarioFile& file, std::uint32_t work
         found.simulated = *makespan;
         found.bound = areaBound(graph, *(*scenario)->platform);
         found.serial = found.bound * workers;
-        for (std::size_t task = 0; task < graph.taskCount(); ++task) found.items += graph.itemCount(TaskId(task));
+        found.items = itemsOfTasks(graph);
     }
     return found;
 }

@@ -111,7 +111,8 @@ TEST_F(RealCommand, APlanHasTheSizeTheRangeAndTheMemory) {
     EXPECT_THAT(run(plan + " --set platform.memory=7GB").output, testing::StartsWith("32 nodes"));
     EXPECT_THAT(run(plan + " --cores 1").output, testing::StartsWith("60 nodes"));
     const std::string rate = "plan job.json --rate 5 --goal 'p99 < 10 s' --runs 5 --no-assumptions";
-    EXPECT_THAT(run(rate).output, testing::StartsWith("3 instances"));
+    EXPECT_THAT(run(rate + " --set measured.longest=40s").output,
+                testing::AllOf(testing::StartsWith("3 instances"), HasSubstr("one input of the sample took 40 s")));
     EXPECT_THAT(run(rate + " --cores 1").output, testing::StartsWith("9 instances"));
     EXPECT_THAT(run(rate + " --set platform.memory=4GB").output, testing::StartsWith("9 instances"));
     EXPECT_THAT(run(rate + " --set platform.memory=1GB").errors, HasSubstr("no node can run it"));

@@ -90,6 +90,8 @@ bool AnswersText::spinWouldFit() const {
 QString AnswersText::jobText() const {
     if (answers_ == nullptr) return {};
     QStringList parts = wording_.jobSize(*answers_);
+    if (const Scenario& scenario = *simulated_.scenario; !scenario.system && scenario.file.of<MeasuredModel>().items > 0)
+        parts.prepend(tr("%1 inputs").arg(countText(itemsOfTasks(*scenario.graph))));
     if (!calibrated_) return tr("Both use the scenario's cluster: %1.").arg(listed(parts));
     const Calibration& calibration = real_->job.calibration;
     if (calibration.images > 0) {

@@ -1,5 +1,6 @@
 #include "core/scenario/workload/measured_model.h"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "core/base/units.h"
@@ -29,6 +30,7 @@ void describeMeasuredModel(Fields& f, MeasuredModel& measured) {
             inner.key("error", "their true mean time lies within a factor of 1 + error, with 95 % confidence")
                 .since(kWithContention)
                 .quantity(own.error, Dimension::number, 0, 1e6);
+            inner.key("longest", "the time of the longest of these inputs").since(kWithContention).seconds(own.longest, 0, 1e9);
             inner.key("busy", "other programs kept the computer busy meanwhile").since(kWithContention).boolean(own.isBusy);
         });
 }
@@ -49,6 +51,13 @@ double bytesOfModel(const ScenarioFile& file) {
     const std::uintmax_t bytes =
         std::filesystem::file_size(std::filesystem::path(file.baseFolder) / modelOf(file.real.kernel), failed);
     return failed ? 0 : static_cast<double>(bytes);
+}
+
+std::uint64_t itemsOfTasks(const TaskGraph& graph) {
+    std::uint64_t items = 0;
+    for (TaskId task(0); task.index() < graph.taskCount(); ++task.value)
+        items = std::max(items, std::uint64_t{graph.firstItem(task)} + graph.itemCount(task));
+    return items;
 }
 
 bool hasMeasuredTimes(const ScenarioFile& file) {

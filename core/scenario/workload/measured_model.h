@@ -20,6 +20,7 @@ struct MeasuredModel {
     std::uint32_t items = 0;   // the size of the sample of a command or a function
     double error = 0;          // their mean time lies within a factor of 1 + error, with 95 % confidence; 0: not known
     bool isBusy = false;       // other programs took a notable share of the computer meanwhile
+    double longest = 0;        // s of the sample's longest input
     bool operator==(const MeasuredModel&) const = default;
 };
 void describeMeasuredModel(Fields& f, MeasuredModel& measured);
@@ -31,6 +32,8 @@ std::string modelOf(const Spec& kernel);
 // The size of its file; 0 if there is none.
 double bytesOfModel(const ScenarioFile& file);
 
+// The items that the tasks work on.
+std::uint64_t itemsOfTasks(const TaskGraph& graph);
 // Whether the workload's time of an item is still the measured one.
 bool hasMeasuredTimes(const ScenarioFile& file);
 

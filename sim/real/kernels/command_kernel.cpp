@@ -9,6 +9,7 @@
 #include "core/base/trim.h"
 #include "core/base/typed_text.h"
 #include "core/model/graph/graph_measures.h"
+#include "core/scenario/workload/measured_model.h"
 #include "sim/loop/clocks.h"
 #include "sim/real/kernels/folder_files.h"
 
@@ -191,8 +192,7 @@ Result<ConfirmedCommand> confirmedCommand(const std::string& command, const std:
 
 Result<std::unique_ptr<Kernel>> commandKernel(const KernelSetup& setup) {
     if (setup.command == nullptr) return failure(kUnconfirmedCommand);
-    std::uint64_t items = 0;
-    for (std::size_t task = 0; task < setup.graph->taskCount(); ++task) items += setup.graph->itemCount(TaskId(task));
+    const std::uint64_t items = itemsOfTasks(*setup.graph);
     if (const std::size_t files = setup.command->files.size(); items != files)
         return failure("the job has %1 items, but there are %2 inputs%hint{; --set workload.items=%2 takes each once}",
                        {items, files});

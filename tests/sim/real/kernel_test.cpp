@@ -29,7 +29,9 @@ TEST(KernelRegistry, NamesWhatIsWrong) {
     EXPECT_NE(kernelFrom("inference[model=missing.onnx]", setup).error().text().find("missing.onnx"), std::string::npos);
     EXPECT_FALSE(kernelFrom("inference[model=resnet18,weights=missing.onnx]", setup).ok());
     EXPECT_FALSE(kernelFrom("inference[labels=missing.txt]", setup).ok());
-    for (const RegistryEntry& entry : kernelRegistry()) EXPECT_TRUE(makeKernel(Spec{entry.name, {}}, setup).ok()) << entry.name;
+    // A command must have been confirmed.
+    for (const RegistryEntry& entry : kernelRegistry())
+        EXPECT_EQ(makeKernel(Spec{entry.name, {}}, setup).ok(), entry.name != "command") << entry.name;
 }
 
 TEST(KernelRegistry, RefusesABadModelFileByName) {

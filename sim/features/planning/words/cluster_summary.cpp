@@ -73,7 +73,11 @@ private:
     [[nodiscard]] SummaryPoint pointOf(const PlanOutcome& cell, std::size_t source, const Message& name) const {
         const PlanResult alone{question_, {cell}};
         const RunQuantiles& runs = cell.goals[goal_].quantiles;
-        const Prediction model = alone.predicted(0, goal_);
+        Prediction model = alone.predicted(0, goal_);
+        // The error of a sample applies to each run, whatever the order of its items.
+        const bool isOfSample = goal().measure.isEnd() && subject_.errorOfEnd.isKnown() && subject_.errorOfEnd.ratios.empty();
+        if (isOfSample)
+            model = {model.value, runs.front() / subject_.errorOfEnd.factor, runs.back() * subject_.errorOfEnd.factor};
         // A size above a proven answer gets few runs, and needs no proof of its own.
         const PlanOutcome& answer = result_.answer();
         bool isSure = !isBestCase(question_, cell) &&
@@ -82,6 +86,7 @@ private:
         for (std::size_t i = 0; i < question_.goals.size(); ++i)
             if (const Prediction range = alone.predicted(0, i); question_.goals[i].measure.error.isKnown())
                 isSure = isSure && question_.goals[i].isMetBy(range.low) && question_.goals[i].isMetBy(range.high);
+        if (isOfSample) isSure = isSure && goal().isMetBy(model.high);
         // The figures of an overloaded sample tell only how long it was. A log has a length of its own.
         const double judged = cell.goals[goal_].judged;
         const bool hasFigure =

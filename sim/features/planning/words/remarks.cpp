@@ -363,13 +363,14 @@ Message measuredJobSentence(const PlanResult& result) {
         const std::string* workers = std::get<Spec>(subject.file->workload).find("workers");
         if (workers == nullptr) return source;
         const double count = at("workload.workers", "workload.workers", settingNumber(*workers));
-        return joinSentences({Message("An instance has %1 %plural{worker|workers}1.", {std::llround(count)}), source});
+        const double longest = subject.file->of<MeasuredModel>().longest;
+        const Message tail(
+            "The times are assumed to be lognormal, so a high percentile may be longer: one input of the sample took %1.",
+            {formatDuration(longest)});
+        return joinSentences({longest > 0 ? tail : Message(),
+                              Message("An instance has %1 %plural{worker|workers}1.", {std::llround(count)}), source});
     }
-    const TaskGraph& graph = *subject.scenario->graph;
-    double items = 0;
-    for (TaskId task(0); task.index() < graph.taskCount(); ++task.value)
-        items = std::max(items, 1.0 * graph.firstItem(task) + graph.itemCount(task));
-    items = at("workload.items", "workload.images", items);
+    const double items = at("workload.items", "workload.images", static_cast<double>(itemsOfTasks(*subject.scenario->graph)));
     return joinSentences({Message("The job has %1 %plural{item|items}3, and a node has %2 %plural{core|cores}2.",
                                   {formatNumber(items, 15), std::llround(cores), std::llround(items)}),
                           source});
