@@ -695,6 +695,14 @@
         <source>Inputs were faster than the sample predicted.</source>
         <translation>输入的用时比样本预测的短。</translation>
     </message>
+    <message>
+        <source>Formula</source>
+        <translation>公式</translation>
+    </message>
+    <message>
+        <source>the sum of the times on these workers</source>
+        <translation>在这些工作者上各输入用时之和</translation>
+    </message>
 </context>
 <context>
     <name>ComparedRuns</name>

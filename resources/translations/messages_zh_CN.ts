@@ -5896,6 +5896,8 @@
   <translation>图像是 %2 中的 %1 个文件。</translation></message>
 <message><source>The inputs came from the disk, whose speed varies, so the range is wide.</source>
   <translation>输入来自磁盘，而磁盘速度会变化，因此范围较宽。</translation></message>
+<message><source>The inputs have about the same size, so the effect of the size is not known.</source>
+  <translation>各输入的大小基本相同，因此不知道大小有何影响。</translation></message>
 <message><source>The instance on %node is drained, and shuts down.</source>
   <translation>%node 上的实例已排空，随即关闭。</translation></message>
 <message><source>The job ends at %1 instead of %2.</source><comment>player</comment>

@@ -69,9 +69,10 @@ struct WorkerSlowdown {
     std::vector<double> times{};  // s of `together`, without the cost of starting cold
 };
 
-// Each worker's first input also pays for loading the program, which its second run does not.
+// Each worker's first input also pays for loading the program, which its second run does not. Where workers queue for something,
+// it waits less than later inputs do.
 WorkerSlowdown slowdownOf(const ItemSample& sample) {
-    constexpr double kColdStart = 1.5, kMostBeyondWorkers = 1.25;
+    constexpr double kColdStart = 1.5, kMostBeyondWorkers = 1.25, kQueueing = 1.25;
     std::map<std::uint32_t, double> alone;
     for (const ItemRun& run : sample.alone)
         if (!run.failed) alone[run.item] = run.elapsed;
@@ -94,10 +95,14 @@ WorkerSlowdown slowdownOf(const ItemSample& sample) {
             {percentOf(onOne / onAll)});
     } else {
         found.factor = std::max(1.0, onAll / onOne);
+        double first = 0, steady = 0;  // s of the first inputs that ran again: as measured, and as later ones would take
         for (std::size_t i = 0; i < cold; ++i)
-            if (const auto again = alone.find(sample.together[i].item);
-                again != alone.end() && found.times[i] > kColdStart * *found.factor * again->second)
-                found.times[i] = *found.factor * again->second;
+            if (const auto again = alone.find(sample.together[i].item); again != alone.end()) {
+                if (found.times[i] > kColdStart * *found.factor * again->second) found.times[i] = *found.factor * again->second;
+                first += found.times[i];
+                steady += *found.factor * again->second;
+            }
+        for (std::size_t i = 0; i<cold&& * found.factor> kQueueing && steady > first; ++i) found.times[i] *= steady / first;
     }
     return found;
 }
@@ -106,8 +111,9 @@ Messages warningsOn(const ItemSample& sample, const TimeOverSize& fit, bool isBu
     constexpr double kWantedError = 0.1, kLeastSample = 10;
     const auto count = static_cast<double>(sample.together.size()), all = static_cast<double>(sample.sizes.size());
     Messages warnings;
-    if (count < all && (fit.error > kWantedError || count < kLeastSample)) {
-        const double needed = std::min(all, std::max(3 * kLeastSample, std::ceil(count * std::pow(fit.error / kWantedError, 2))));
+    if (count < all && (fit.error > kWantedError || count < std::max(kLeastSample, 3.0 * sample.workers))) {
+        const double needed = std::min(
+            all, std::max({3 * kLeastSample, 4.0 * sample.workers, std::ceil(count * std::pow(fit.error / kWantedError, 2))}));
         warnings.push_back(Message(
             "The sample of %1 is too small to be sure of the mean within 10 %. Take about %2 inputs%hint{, with --sample %2}.",
             {sample.together.size(), formatNumber(needed, 15)}));
@@ -190,7 +196,9 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
         Message("An input takes %1 on average, with a standard deviation of %2, and the longest of the sample took %3.",
                 {formatDuration(fit.mean), formatDuration(spread * fit.mean), formatDuration(fit.longest)}),
         fit.slope > 0 ? Message("The time grows by %1 with each MB of the input.", {formatDuration(1e6 * fit.slope)})
-                      : Message("The size of an input makes little or no difference to its time."),
+        : std::sqrt(covarianceOf(sizes, sizes)) <= 0.05 * mean(sizes)
+            ? Message("The inputs have about the same size, so the effect of the size is not known.")
+            : Message("The size of an input makes little or no difference to its time."),
         Message("While it runs, it keeps %1 of a core busy and needs at most %2 of memory.", {percentOf(cores), peak})};
     if (slowdown.factor)
         job.findings.push_back(*slowdown.factor < 1.005 ? Message("The %1 workers do not slow each other.", {sample.workers})

@@ -105,6 +105,7 @@ TEST_F(RealCommand, APlanHasTheSizeTheRangeAndTheMemory) {
     EXPECT_THAT(answer, HasSubstr("Expect 7 h to 8.5 h"));
     EXPECT_THAT(answer, HasSubstr("20 nodes are safer"));
     EXPECT_THAT(answer, HasSubstr("1000000 items, and a node has 4 cores"));
+    EXPECT_THAT(run("plan job.json --set workload.spread=1 --deadline 1h --runs 5").output, HasSubstr("too few to prove"));
     // One node needs 1,389 h, which no day of the week can say.
     EXPECT_THAT(run(plan + " --set workload.items=10000000 --begins 22:00").output, HasSubstr("57.9 d"));
     // Two inputs at once take 1.8 s each, and one alone 1.7 s, on any number of nodes.

@@ -98,8 +98,8 @@ int printOutcome(const RealOptions& options, const CommandOutcome& outcome) {
         ReportTable table(
             {{"", Text("answer")}, {"", Text("makespan"), seconds}, {"", Text("difference")}, {"", Text("method")}});
         const auto difference = [&](double time) { return real ? percentDifference(time, *real) : std::string(); };
-        table.add({"formula", predicted->serial, "", "one input after the other"});
-        table.add({"lower bound", predicted->bound, difference(predicted->bound), "that time over the workers"});
+        table.add({"formula", predicted->serial, "", "the sum of the inputs' times on these workers"});
+        table.add({"lower bound", predicted->bound, difference(predicted->bound), "that sum over the workers"});
         table.add({"simulation", predicted->simulated, difference(predicted->simulated), "a free worker takes the next input"});
         if (real) table.add({"real run", *real, "", "measured just now"});
         answers.table(std::move(table));

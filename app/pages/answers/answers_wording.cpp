@@ -15,6 +15,10 @@ class CommandWording final : public AnswersWording {
 
 public:
     [[nodiscard]] bool canSpin() const override { return false; }
+    // These times include how the workers slow each other, so one worker may need less than their sum.
+    [[nodiscard]] AnswerLine formulaLine(const Scenario&) const override {
+        return {AnswerLine::Kind::formula, tr("Formula"), QStringLiteral("Σ t"), tr("the sum of the times on these workers")};
+    }
     [[nodiscard]] QString calibratedSimulation() const override { return tr("with the times of the sample"); }
     [[nodiscard]] QString plannedCalibration() const override {
         return tr("The formula and the simulation use the times of the sample. A measurement runs the command for every input.");

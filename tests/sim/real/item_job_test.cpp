@@ -50,6 +50,18 @@ TEST(ItemJob, AColdStartIsNoTimeOfAnInput) {
     EXPECT_EQ(std::get<Spec>(itemJobOf(sample, {}).file.workload), warm);
 }
 
+// Four workers take turns at a lock, which each input holds for 0.1 s.
+TEST(ItemJob, TheFirstInputsDoNotHideAQueue) {
+    ItemSample sample{std::vector<double>(1000, 1), 4};
+    for (std::uint32_t item = 0; item < 12; ++item) {
+        sample.together.push_back({item, 0.1 * std::min(item + 1, 4U)});
+        sample.alone.push_back({item, 0.1});
+    }
+    const ItemJob job = itemJobOf(sample, {});
+    EXPECT_NEAR(predictItems(job.file, 4)->bound, 100, 0.1);
+    EXPECT_THAT(joinSentences(job.findings).english(), HasSubstr("the effect of the size is not known"));
+}
+
 TEST(ItemJob, SaysWhatMayMislead) {
     double total = 0;
     ItemSample sample = sampleOfKnownTimes(1, total);

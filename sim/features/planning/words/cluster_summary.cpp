@@ -75,8 +75,7 @@ private:
         const RunQuantiles& runs = cell.goals[goal_].quantiles;
         Prediction model = alone.predicted(0, goal_);
         // The error of a sample applies to each run, whatever the order of its items.
-        const bool isOfSample = goal().measure.isEnd() && subject_.errorOfEnd.isKnown() && subject_.errorOfEnd.ratios.empty();
-        if (isOfSample)
+        if (isOfSample())
             model = {model.value, runs.front() / subject_.errorOfEnd.factor, runs.back() * subject_.errorOfEnd.factor};
         // A size above a proven answer gets few runs, and needs no proof of its own.
         const PlanOutcome& answer = result_.answer();
@@ -86,7 +85,7 @@ private:
         for (std::size_t i = 0; i < question_.goals.size(); ++i)
             if (const Prediction range = alone.predicted(0, i); question_.goals[i].measure.error.isKnown())
                 isSure = isSure && question_.goals[i].isMetBy(range.low) && question_.goals[i].isMetBy(range.high);
-        if (isOfSample) isSure = isSure && goal().isMetBy(model.high);
+        if (isOfSample()) isSure = isSure && goal().isMetBy(model.high);
         // The figures of an overloaded sample tell only how long it was. A log has a length of its own.
         const double judged = cell.goals[goal_].judged;
         const bool hasFigure =
@@ -285,6 +284,10 @@ private:
         return briefest(wordings);
     }
 
+    [[nodiscard]] bool isOfSample() const {
+        return goal().measure.isEnd() && subject_.errorOfEnd.isKnown() && subject_.errorOfEnd.ratios.empty();
+    }
+
     // How far the advised option may be off.
     [[nodiscard]] Message rangeSentence() const {
         const SummaryPoint& point = advised();
@@ -294,7 +297,9 @@ private:
         const Message range = summary_.rangeText(point.value);
         const SummaryPoint* safer = point.source == result_.chosen ? saferSize() : nullptr;
         const Message safe = safer != nullptr ? Message("; %1 are safer", {safer->name}) : Message();
-        if (goal().measure.error.isKnown() && !range.empty()) {
+        const bool lacksOnlyRuns =
+            isOfSample() && !cell.fixed && !cell.isProven(question_.share) && goal().isMetBy(point.value.high);
+        if (goal().measure.error.isKnown() && !range.empty() && !lacksOnlyRuns) {
             const bool mayGainLittle =
                 today_ != nullptr && &cell != today_ && point.value.high > 0.8 * today_->goals[goal_].median();
             return Message("Expect %1, so %select{the goal has a margin|the goal may be missed|it may help only a little}2%3.",
