@@ -95,9 +95,10 @@ CommandDialog::CommandDialog(const Navigator& navigator, const QString& folder, 
     tick->start(100);
     connect(inputs_, &QLineEdit::textChanged, this, &CommandDialog::planSample);
     for (QSpinBox* field : {workers_, sample_}) connect(field, &QSpinBox::valueChanged, this, &CommandDialog::planSample);
-    connect(command_, &QLineEdit::textChanged, this, [this] { showResult({}, std::nullopt); });
+    connect(command_, &QLineEdit::textChanged, this,
+            [this] { showResult(measured_ ? QString() : result_->text(), std::nullopt); });
     planSample();
-    showResult(tr("The folder holds no record that Clusterloom reads."), std::nullopt);
+    showResult(tr("Type a command to learn how long it takes for all these files."), std::nullopt);
     result_->setToolTip(plainTip(whyNotOpened));
     command_->setFocus();
 }

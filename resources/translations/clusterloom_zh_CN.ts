@@ -10608,8 +10608,8 @@ Click for the other formulas.</source>
         <translation>要规划的输入数</translation>
     </message>
     <message>
-        <source>The folder holds no record that Clusterloom reads.</source>
-        <translation>该文件夹中没有 Clusterloom 能读取的记录。</translation>
+        <source>Type a command to learn how long it takes for all these files.</source>
+        <translation>输入一条命令，即可知道它处理所有这些文件需要多久。</translation>
     </message>
 </context>
 <context>

@@ -1424,6 +1424,8 @@
   <translation>记录的等待中有 %1 %select{来自限额，增加节点不会提高限额|原因不明，增加节点未必能缩短}2。</translation></message>
 <message><source>%1 of them could not be decided.</source>
   <translation>其中 %1 次无法判定。</translation></message>
+<message><source>%1 of these inputs failed, and %plural{counts|count}1 with the time until then.</source>
+  <translation>其中 %1 个输入失败，按失败前的用时计入。</translation></message>
 <message><source>%1 of work</source>
   <translation>计算 %1</translation></message>
 <message><source>%1 of work should be done within %2</source>

@@ -184,7 +184,8 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
                                     .items = static_cast<std::uint32_t>(sample.together.size()),
                                     .error = std::round(1000 * std::hypot(fit.error, noise)) / 1000,
                                     .isBusy = isBusy,
-                                    .longest = std::ceil(1e4 * fit.longest) / 1e4};
+                                    .longest = std::ceil(1e4 * fit.longest) / 1e4,
+                                    .failed = static_cast<std::uint32_t>(ranges::count(sample.together, true, &ItemRun::failed))};
     // The workers of one computer slow each other, and further computers are taken not to.
     const double share = slowdown.factor ? (1 - 1 / *slowdown.factor) / (1 - 1.0 / sample.workers) : 0;
     if (share >= 0.001)

@@ -58,11 +58,13 @@ TEST_F(RealCommand, ANameIsNeverShellText) {
 
 TEST_F(RealCommand, AFailingInputIsNamedAndStopsNothing) {
     writeInputs(5);
-    const CommandResult result = run(
-        "real --inputs in --workers 1 --all --command 'echo >> starts; test -s {} || { echo one >&2; echo two >&2; exit 3; }'");
+    const CommandResult result =
+        run("real --inputs in --workers 1 --all --keep-as job.json --command 'echo >> starts; test -s {} || { echo one >&2; echo "
+            "two >&2; exit 3; }'");
     EXPECT_EQ(result.status, 1);
     EXPECT_THAT(result.errors, HasSubstr("0: the command exited with status 3: one | two"));
     EXPECT_EQ(starts(), 10);
+    EXPECT_THAT(run("plan job.json --runs 3").output, HasSubstr("1 of these inputs failed"));
     EXPECT_THAT(run("real --inputs in --command no-such-program").errors, HasSubstr("every input of the sample failed"));
 }
 

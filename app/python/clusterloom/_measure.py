@@ -167,7 +167,7 @@ def measure(work: str | Callable[[Any], object], inputs: str | os.PathLike[str] 
             words = [f"--command={work}", f"--inputs={os.path.abspath(inputs)}", *["--all"] * run_all,
                      *[f"--sample={sample}"] * (sample > 0)]
         else:
-            items = _files_in(Path(inputs)) if isinstance(inputs, (str, os.PathLike)) else list(inputs)
+            items: list[Any] = [*(_files_in(Path(inputs)) if isinstance(inputs, (str, os.PathLike)) else inputs)]
             if not items:
                 raise Error("", "inputs", "there are none")
             times = _time_function(work, items, workers or os.cpu_count() or 1, sample, seed, run_all)

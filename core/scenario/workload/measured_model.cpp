@@ -31,6 +31,7 @@ void describeMeasuredModel(Fields& f, MeasuredModel& measured) {
                 .since(kWithContention)
                 .quantity(own.error, Dimension::number, 0, 1e6);
             inner.key("longest", "the time of the longest of these inputs").since(kWithContention).seconds(own.longest, 0, 1e9);
+            inner.key("failed", "how many of them failed").since(kWithContention).whole(own.failed, 0, UINT32_MAX);
             inner.key("busy", "other programs kept the computer busy meanwhile").since(kWithContention).boolean(own.isBusy);
         });
 }
@@ -94,6 +95,9 @@ Message measurementSentence(const ScenarioFile& file, double speed, double cores
                                                          "%3. A core of %4 stands for one of its threads.",
                                                          {shown(measured.model), measured.images, measured.computer,
                                                           formatQuantity(measured.speed, Dimension::speed)}));
+        if (measured.failed > 0)
+            sentences.push_back(
+                Message("%1 of these inputs failed, and %plural{counts|count}1 with the time until then.", {measured.failed}));
         return joinSentences(sentences);
     }
     const auto* workload = std::get_if<Spec>(&file.workload);

@@ -21,6 +21,7 @@ struct MeasuredModel {
     double error = 0;          // their mean time lies within a factor of 1 + error, with 95 % confidence; 0: not known
     bool isBusy = false;       // other programs took a notable share of the computer meanwhile
     double longest = 0;        // s of the sample's longest input
+    std::uint32_t failed = 0;  // inputs of the sample
     bool operator==(const MeasuredModel&) const = default;
 };
 void describeMeasuredModel(Fields& f, MeasuredModel& measured);
