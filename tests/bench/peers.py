@@ -91,12 +91,14 @@ class Bench:
         return {"cpu": out["cpu"], "makespan": out["makespan"], "peak": out["peakMemory"], "done": out["metrics"]["committed"]}
 
     def instructions(self, call, function, tasks):
+        """In the outermost function whose name begins so. Callgrind's --toggle-collect would stop counting in an inner one."""
         out = os.path.join(self.args.scratch, "callgrind.out")
-        subprocess.run(["valgrind", "--tool=callgrind", f"--callgrind-out-file={out}", f"--toggle-collect={function}", *call],
-                       capture_output=True, text=True, check=True)
-        with open(out) as lines:
-            total = next(line for line in lines if line.startswith(("totals:", "summary:")))
-        return float(total.split()[1]) / tasks
+        run(["valgrind", "--tool=callgrind", f"--callgrind-out-file={out}", *call])
+        listing = run(["callgrind_annotate", "--inclusive=yes", "--auto=no", out])
+        counts = [int(count.replace(",", "")) for count in re.findall(rf"^ *([\d,]+) \(.*?\) +\S*?:{function}", listing, re.M)]
+        if max(counts, default=0) < tasks:
+            sys.exit(f"error: callgrind has counted nothing in {function} of {call[0]}")
+        return max(counts) / tasks
 
 
 def in_turn(programs, repeat):
@@ -147,8 +149,8 @@ def instructions(bench, works):
     rows = [["work", "tasks", "instructions a task: SimGrid", "ours", "ratio"]]
     for work in works:
         n = min(work.tasks, 10_000)
-        ours = bench.instructions(bench.our_call(work, n), "loom::simulate*", n)
-        theirs = bench.instructions(bench.peer_call(work, n), "simgrid::s4u::Engine::run*", n) if work.peer else 0
+        ours = bench.instructions(bench.our_call(work, n), "loom::simulate", n)
+        theirs = bench.instructions(bench.peer_call(work, n), "simgrid::s4u::Engine::run", n) if work.peer else 0
         rows.append([work.name, str(n), f"{theirs:.0f}" if theirs else "-", f"{ours:.0f}", f"{theirs / ours:.1f}" if theirs else "-"])
         print(f"counted {work.name}", file=sys.stderr)
     print_table(rows)
