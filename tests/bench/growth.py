@@ -1,13 +1,17 @@
 #!/usr/bin/env python3
 """Every scheduler, system, protocol, importer and study at one size and at ten times that size.
 
-usage: growth.py PROGRAM [--only REGEX] [--all] [--scale FACTOR] [--limit SECONDS] [--keep FOLDER]
+usage: growth.py PROGRAM [--only REGEX] [--all] [--scale FACTOR] [--limit SECONDS] [--keep FOLDER] [--waits ROWS]
 
 Prints the cases whose processor time or peak memory grows more than the work needs, and whatever the program lists that has
 no case in growth_cases.py. The exit status is then 1. The cost of starting the program is subtracted.
+
+With --waits, it instead writes a file of that many rows in each format, and times `run`, `analyze`, `compare`, `plan` and
+the window's first picture on it. Each must end within the limit on time, and within 1 GB.
 """
 import argparse
 import json
+import os
 import re
 import subprocess
 import sys
@@ -15,10 +19,12 @@ import tempfile
 from pathlib import Path
 
 from growth_cases import NOT_MEASURED, Case, cases_of
+from growth_inputs import FORMATS
 from regression import CommandFailed, Cost, measure
 
 FACTOR = 10
 SLACK = 2.5  # assumed: a logarithmic factor, cache misses and noise
+MOST_MEMORY = 1000  # MB
 RESOLUTION = Cost(work=10, memory=2, written=0)  # smaller costs are lost in the noise of the start
 
 
@@ -64,6 +70,30 @@ class Bench:
                       f"{small.memory:.0f} → {large.memory:.0f} (×{memory:.0f})",
                       f"×{FACTOR**case.need.time:.0f} {case.need.reason}".strip()]
 
+    def waits(self, rows: int, only: str) -> bool:
+        """Prints the table of --waits. A command may refuse a kind of input, but it must do so in time."""
+        window = self.program.with_name("clusterloom-gui")
+        commands = [(self.program, f"{name} input --assume runtime=1s") for name in ("run", "analyze", "compare", "plan")]
+        commands.append((window, "input --screenshot out.png"))
+        os.environ.update(QT_QPA_PLATFORM="offscreen", XDG_CONFIG_HOME=str(self.folder), XDG_DATA_HOME=str(self.folder))
+        print("| format | run | analyze | compare | plan | window |\n" + "| --- " * 6 + "|")
+        good = True
+        for name in (name for name in FORMATS if re.search(only, name)):
+            with open(self.folder / "input", "w") as file:
+                file.writelines(FORMATS[name](rows))
+            cells = []
+            for program, command in commands:
+                try:
+                    cost = measure(program, command, self.folder, limit=self.limit, statuses=(0, 1, 2))
+                    refused = "error:" in (self.folder / "errors").read_text()
+                    cells.append(f"{cost.work / 1e3:.1f} s, {cost.memory:.0f} MB" + ", refused" * refused +
+                                 ": FAILS" * (cost.memory > MOST_MEMORY))
+                except CommandFailed as error:
+                    cells.append("FAILS with " + str(error).splitlines()[0].rpartition(": ")[2])
+            good = good and not any("FAILS" in cell for cell in cells)
+            print("|", " | ".join([name, *cells]), "|", flush=True)
+        return good
+
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -73,10 +103,13 @@ def main() -> None:
     parser.add_argument("--scale", type=float, default=1, help="multiplies both sizes")
     parser.add_argument("--limit", type=int, default=20, help="processor seconds after which a run counts as failed")
     parser.add_argument("--keep", type=Path, help="work in this folder, which keeps the last input for a profile")
+    parser.add_argument("--waits", type=int, metavar="ROWS", help="time the usual commands on each format instead")
     options = parser.parse_args()
     verdicts = []
     with tempfile.TemporaryDirectory() as scratch:
         bench = Bench(options.program.resolve(), options.keep or Path(scratch), options.limit)
+        if options.waits:
+            sys.exit(not bench.waits(options.waits, options.only))
         print("| case | size | ms | MB | the work needs | verdict |\n" + "| --- " * 6 + "|")
         for kind, name, family in listed(bench.program, bench.folder):
             cases = cases_of(kind, name, family)

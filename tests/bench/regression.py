@@ -58,15 +58,17 @@ class CommandFailed(SystemExit):
     """Ends the script with the command's error message, unless it is caught."""
 
 
-def measure(program: Path, command: str, folder: Path, instructions: bool = False, limit: int = 0) -> Cost:
-    """A `limit` kills the program after that many processor seconds."""
+def measure(program: Path, command: str, folder: Path, instructions: bool = False, limit: int = 0,
+            statuses: tuple[int, ...] = (0,)) -> Cost:
+    """A `limit` gives the program that many processor seconds, and 4 GiB. It must exit with one of the `statuses`."""
     counter = ["valgrind", "--tool=cachegrind", "--cache-sim=no", "--cachegrind-out-file=counts"] if instructions else []
     with open(folder / "errors", "w") as errors:
         child = subprocess.Popen([*counter, str(program), *command.split()], cwd=folder, stdout=subprocess.DEVNULL, stderr=errors)
         if limit:
             resource.prlimit(child.pid, resource.RLIMIT_CPU, (limit, limit))
+            resource.prlimit(child.pid, resource.RLIMIT_DATA, (4 << 30, 4 << 30))
         _, status, usage = os.wait4(child.pid, 0)
-    if status:
+    if os.waitstatus_to_exitcode(status) not in statuses:
         ending = f"status {os.waitstatus_to_exitcode(status)} after {usage.ru_utime + usage.ru_stime:.0f} s"
         raise CommandFailed(f"error: {program.name} {command}: {ending}\n{(folder / 'errors').read_text()}")
     written = 0
