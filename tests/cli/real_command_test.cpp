@@ -85,12 +85,15 @@ TEST_F(RealCommand, ASavedCommandRunsOnlyIfItIsGivenAgain) {
     EXPECT_THAT(run("real job.json --set workload.items=9" + command).errors, HasSubstr("has 9 items, but there are 4 inputs"));
 }
 
-// The shell's parent is the supervisor, whose parent is the program.
+// The shell's parent is the supervisor, whose parent is the program. Should that have ended, no other process gets the signal.
 TEST_F(RealCommand, AnInterruptEndsTheChildren) {
     writeInputs(3);
-    const CommandResult result = run(
-        "real --inputs in --workers 1 --command 'sleep 1000 & echo $! >> starts; kill -INT $(cut -d\" \" -f4 /proc/$PPID/stat); "
-        "wait; : {}'");
+    folder_.write("interrupt.sh", R"(sleep 1000 & echo $! >> starts
+program=$(cut -d" " -f4 "/proc/$1/stat")
+grep -qx clusterloom "/proc/$program/comm" || exit 1
+kill -INT "$program"
+wait)");
+    const CommandResult result = run("real --inputs in --workers 1 --command 'sh interrupt.sh $PPID {}'");
     EXPECT_THAT(result.errors, HasSubstr("the measurement was stopped"));
     ASSERT_EQ(starts(), 1);
     EXPECT_FALSE(std::filesystem::exists("/proc/" + std::to_string(std::stoi(readFile(folder_.path() / "starts")))));
