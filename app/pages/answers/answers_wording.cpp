@@ -2,6 +2,7 @@
 
 #include "app/frame/feature.h"
 #include "app/text/marks.h"
+#include "app/text/run_messages.h"
 #include "app/text/text.h"
 
 namespace loom {
