@@ -54,8 +54,8 @@ TimeOverSize fitTimes(const std::vector<double>& allSizes, const std::vector<dou
                                std::sqrt(explained) > 0.05 * mean(times);
     TimeOverSize fit{.slope = isSignificant && mean(times) + slope * shift > 0 ? slope : 0};
     fit.mean = mean(times) + fit.slope * shift;
-    std::vector<double> residuals;
-    for (std::size_t i = 0; i < times.size(); ++i) residuals.push_back(times[i] - fit.slope * sizes[i]);
+    std::vector<double> residuals(times.size());
+    for (std::size_t i = 0; i < times.size(); ++i) residuals[i] = times[i] - fit.slope * sizes[i];
     const double ofSlope = fit.slope > 0 ? (1 + shift * shift / ofSizes) * (count - 1) / (count - 2) : 1;
     fit.error = times.size() == allSizes.size() ? 0 : count < 2 ? 1 : halfWidth95(residuals) * std::sqrt(ofSlope) / fit.mean;
     fit.variance = fit.slope * fit.slope * covarianceOf(allSizes, allSizes) + covarianceOf(residuals, residuals);

@@ -95,7 +95,7 @@ std::optional<Result<RunPtr>> simulateInPython(const ScenarioPtr& scenario, cons
         return std::nullopt;
     ScenarioFile file = scenario->file;
     if (!scenario->graphFollowsFile) inlineWorkloads(*scenario, file);
-    const Result<RunPtr> made = runOfPythonModule(std::move(file), progress);
+    Result<RunPtr> made = runOfPythonModule(std::move(file), progress);
     if (!made && !progress.cancelled()) return made;
     if (made && !hasSameTasks(*(*made)->scenario->graph, *scenario->graph))
         return failure("the Python module reads the workload differently; it may be of another version");

@@ -177,6 +177,17 @@ void addFitOptions(CLI::App& command, PlanCommandOptions& options) {
         ->needs(fit);
 }
 
+void addTrainingOptions(CLI::App& command, PlanCommandOptions& options) {
+    for (const TrainingPlanOption& option : kTrainingPlanOptions) {
+        const auto take = [&options, key = option.key](const std::string& value) { options.training[key] = value; };
+        const std::string names = option.name + (option.alias != nullptr ? std::string(",") + option.alias : "");
+        command.add_option_function<std::string>(names, take, option.help)
+            ->check(notEmpty())
+            ->group(option.key == std::string_view("budget") ? command.get_option("--deadline")->get_group()
+                                                             : "Training a transformer");
+    }
+}
+
 }  // namespace
 
 CommandAction declarePlan(CLI::App& command) {
@@ -225,14 +236,7 @@ CommandAction declarePlan(CLI::App& command) {
     addFarmOptions(command, options.farm);
     addJson(command, options.json);
     command.add_flag("--csv", options.csv, "print the configurations as CSV");
-    for (const TrainingPlanOption& option : kTrainingPlanOptions) {
-        const auto take = [key = option.key](const std::string& value) { options.training[key] = value; };
-        const std::string names = option.name + (option.alias != nullptr ? std::string(",") + option.alias : "");
-        command.add_option_function<std::string>(names, take, option.help)
-            ->check(notEmpty())
-            ->group(option.key == std::string_view("budget") ? command.get_option("--deadline")->get_group()
-                                                             : "Training a transformer");
-    }
+    addTrainingOptions(command, options);
     callEach(commandPlanners(), &CommandPlanner::addOptions, command, options);
     groupOptions(command, "Purchases and pods", {"--growth", "--horizon", "--today", "--pods"});
     groupOptions(command, "Logs and recorded runs", {"--fit", "--fit-share", "--fit-fixed", "--also"});
