@@ -24,7 +24,7 @@ Message answerOfRun(const RunMeasures& measures) {
                     ? Message(" (recorded: %1)", {time})
                     : Message(" (recorded: %1 on %2 %plural{core|cores}2)", {time, record.cores});
     }
-    if (const Result<MeasureValue> wait = measures.value("meanWait"); wait && scenario.work.arrives)
+    if (const Result<MeasureValue> wait = scenario.work.arrives ? measures.value("meanWait") : Error{})
         text += Message(", and its tasks wait %1 on average", {seconds(wait->value)});
     else if (const ScenarioPtr independent = withoutAssumedDependencies(scenario)) {
         RunControl control;

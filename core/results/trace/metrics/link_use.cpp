@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
 #include "core/extension/core_feature.h"
+#include "core/model/record/record_scan.h"
 #include "core/model/record/storage_records.h"
 #include "core/results/trace/metrics/metrics_series.h"
 #include "core/results/trace/record_fits.h"
@@ -42,8 +43,9 @@ void eachCrossing(const Run& run, Take take) {
         for (const LinkId link : route) take(link, record, bytes);
     };
     FlowReader flows;
-    for (std::size_t i = 0; i < run.trace->size(); ++i) {
-        Record record = (*run.trace)[i];
+    using enum RecordKind;
+    for (Record record : RecordScan(*run.trace, {transferBegin, transferEnd, transferLost, blockFlow, amountNoted, ruleApplied,
+                                                 flowSize, flowBegin, flowEnd})) {
         if (const std::optional<SystemFlow> flow = flows.read(record); flow && flow->from != flow->to && bounds.fit(record)) {
             const RecordKind end = flow->arrived ? RecordKind::transferEnd : RecordKind::transferLost;
             record.kind = record.kind == RecordKind::flowBegin ? RecordKind::transferBegin : end;
