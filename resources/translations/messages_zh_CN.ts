@@ -4692,6 +4692,8 @@
   <translation>随机选取的作业多于普通运行，以使队列达到稳态。</translation></message>
 <message><source>More nodes alone will not %1: on any number, limits and downtime leave about %2.</source>
   <translation>仅靠增加节点不能 %1：无论有多少节点，限额和停机时间仍会造成约 %2。</translation></message>
+<message><source>More nodes were not tried, and may be faster still.</source>
+  <translation>没有试过更多的节点，更多的节点可能更快。</translation></message>
 <message><source>More people do not make it fast enough: the slowest answers, and items that were abandoned, set the end. A shorter lease or a smaller batch may help.</source>
   <translation>增加人手也不够快：最慢的回答和被放弃的题目决定了结束时间。缩短租约或减小批量也许有用。</translation></message>
 <message><source>More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.</source>

@@ -123,6 +123,9 @@ TEST_F(RealCommand, APlanHasTheSizeTheRangeAndTheMemory) {
     EXPECT_THAT(run(rate + " --set platform.memory=4GB").output, testing::StartsWith("9 instances"));
     EXPECT_THAT(run(rate + " --set platform.memory=1GB").errors, HasSubstr("no node can run it"));
     EXPECT_TRUE(run(plan + " --set workload.items=100000000").output.starts_with("1737 nodes"));
+    // Every further node makes so many items faster, so the search must end by itself.
+    EXPECT_THAT(run("plan job.json --set workload.items=1000000 --price '1 EUR' --budget '150 EUR' --no-assumptions").output,
+                testing::AllOf(testing::StartsWith("512 nodes"), HasSubstr("More nodes were not tried")));
 }
 
 TEST(PlanGoal, ALimitInAnotherUnitIsMetByTheSameTime) {

@@ -358,7 +358,8 @@ private:
         const bool namesGoal = isMet || question_.statedGoals().size() == 1;  // else the answer may only say "the goals"
         const Message assumed = question_.assumesGoals && namesGoal ? assumedGoalSentence(subject_) : Message();
         for (const Message& note : notesOnAnswer(result_))
-            if (note.is(kLostFailures) || note.is(kFewRunsAffordable) || (note.is(kFewerNotTried) && result_.isCutShort))
+            if (note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) ||
+                (note.is(kFewerNotTried) && result_.isCutShort))
                 sentences.push_back(note);
             else if (note != assumed)
                 summary_.warnings.push_back(note);

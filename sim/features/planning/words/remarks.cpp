@@ -252,6 +252,9 @@ Messages notesOnAnswer(const PlanResult& result) {
         if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, cores))
             notes.emplace_back(kFewerNotTried);
     }
+    if (result.settled && answer.enough && question.growsSizes && question.objective && question.objective->isEnd() &&
+        subject.roomyNodes == 0 && result.chosen + 1 == result.outcomes.size())
+        notes.emplace_back(kMoreNotTried);
     if (result.isCutShort) notes.emplace_back(kFewRunsAffordable);
     return notes;
 }

@@ -11,6 +11,7 @@ inline constexpr Text kLostFailures("This cluster lacks what %1 of the %2 stated
 inline constexpr Text kFewRunsAffordable("Few runs were affordable%hint{; --runs buys more}.");
 inline constexpr Text kOtherSpeed("Durations in a file count for cores of 1 Gflop/s; these have %1.");
 inline constexpr Text kFewerNotTried("Fewer nodes were not tried.");
+inline constexpr Text kMoreNotTried("More nodes were not tried, and may be faster still.");
 
 // Warnings that qualify the answer. Machine-readable output includes them.
 Messages notesOnAnswer(const PlanResult& result);
