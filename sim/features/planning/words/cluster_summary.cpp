@@ -364,8 +364,7 @@ private:
             else if (note != assumed)
                 summary_.warnings.push_back(note);
         if (today_ != nullptr && subject_.record) summary_.warnings.push_back(variationSentence(subject_.record->jobs));
-        summary_.warnings.push_back(vainPolicySentence(result_));
-        summary_.warnings.push_back(assumedClusterSentence(subject_));
+        summary_.warnings.insert(summary_.warnings.end(), {vainPolicySentence(result_), assumedClusterSentence(subject_)});
         // The order of a queue is its policy, which the user has stated or the log has shown.
         const bool hasPolicy = subject_.isJobQueue && subject_.file->scheduler != ScenarioFile{}.scheduler;
         for (const Message& caveat : caveatsOnAnswer(result_))
