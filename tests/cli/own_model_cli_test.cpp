@@ -47,12 +47,13 @@ TEST_F(OwnModelCli, EachFileGetsItsLabelOrItsReason) {
     EXPECT_THAT(run("real --images photos").errors, HasSubstr("--model"));
 }
 
-// One core needs the measured time of an image for each of them.
+// One core needs the measured time of an image for each of them, without the wait for the disk.
 TEST_F(OwnModelCli, ThePlanUsesTheMeasuredTimesAndNamesTheirSource) {
     const auto times =
         nlohmann::json::parse(run("real --model m.onnx --images photos --workers 1 --keep-as jobs/job.json --json").output)
             .at("imageTimes");
-    const double each = times.at("read").get<double>() + times.at("decode").get<double>() + times.at("inference").get<double>();
+    const auto seconds = [&](const char* step) { return times.at(step).get<double>(); };
+    const double each = seconds("read") - seconds("diskWait") + seconds("decode") + seconds("inference");
     const auto million = nlohmann::json::parse(run("run jobs/job.json --set workload.images=1000000 --json").output);
     EXPECT_NEAR(million.at("makespan").get<double>(), 1e6 * each, 1e3 * each);
     const std::string plan = "plan jobs/job.json --deadline 1d --no-assumptions";

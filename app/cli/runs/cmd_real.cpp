@@ -122,7 +122,7 @@ ReportValue realTasksData(const RealReport& report, const RunMeasures& measures,
                                     {"taskTimes", times},
                                     {"notes", report.notes}}));
     if (const ImageTimes each = results.times.mean(); results.times.inferred > 0)
-        data["imageTimes"] = ReportValue::object({{"read", each.read}, {"decode", each.decode}, {"inference", each.infer}});
+        data["imageTimes"] = ReportValue::object({{"read", each.read}, {"decode", each.decode}, {"inference", each.infer}, {"diskWait", each.waited}});
     for (const UnreadableImage& image : results.unreadable) data["unreadable"].add(results.fileOf(image.item));
     if (withAnswers) data["answers"] = itemAnswersTable(results).data();
     return data;
