@@ -34,7 +34,8 @@ std::vector<double> relativeTimes(std::size_t count, double spread, double longe
 
 Result<TaskGraph> buildItems(const Params& params, std::uint64_t seed) {
     const std::int64_t items = params.integer("items"), tasks = std::min(items, params.integer("max-partitions"));
-    const auto firstOf = [&](std::int64_t task) { return items * task / tasks; };
+    // The larger partitions come first, so that equal cores end within one item of each other, as they would item by item.
+    const auto firstOf = [&](std::int64_t task) { return items / tasks * task + std::min(task, items % tasks); };
     const double spread = params.number("spread"), longest = params.numberOr("longest", 0);
     std::vector<double> times;
     if (tasks == items && (spread > 0 || longest > 1)) {
