@@ -128,6 +128,23 @@ TEST_F(RealCommand, APlanHasTheSizeTheRangeAndTheMemory) {
                 testing::AllOf(testing::StartsWith("512 nodes"), HasSubstr("More nodes were not tried")));
 }
 
+// 10,000 items of a second on 84 cores take 120 rounds, however they are grouped.
+TEST(PlanGoal, PartitionsOfItemsEndAsSingleItemsWould) {
+    const std::string run =
+        "run 'items[items=10000,max-partitions=1932]' --platform 'star[nodes=21,cores=4]' --scheduler fifo --json";
+    EXPECT_DOUBLE_EQ(nlohmann::json::parse(clusterloom(run).output).at("makespan").get<double>(), 120);
+}
+
+TEST(PlanGoal, TheFastestSizeSaysWhereTheSearchEndsBeforeAllTasksHaveRoom) {
+    const auto fastest = [](const std::string& tasks) {
+        return clusterloom("plan 'items[items=" + tasks + ",max-partitions=3000,time=1min]' --scheduler fifo --price '1 EUR' " +
+                           "--budget '150 EUR' --no-assumptions")
+            .output;
+    };
+    EXPECT_THAT(fastest("3000"), HasSubstr("More nodes were not tried"));
+    EXPECT_THAT(fastest("300"), testing::AllOf(testing::StartsWith("300 nodes"), testing::Not(HasSubstr("not tried"))));
+}
+
 TEST(PlanGoal, ALimitInAnotherUnitIsMetByTheSameTime) {
     const std::string plan = "plan 'items[items=1,time=973s]' --no-assumptions --goal ";
     EXPECT_EQ(clusterloom(plan + "'makespan <= 16.216666666666665 min'").status, 0);

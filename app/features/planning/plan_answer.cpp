@@ -10,6 +10,7 @@
 #include "sim/features/planning/search/policy_changes.h"
 #include "sim/features/planning/search/system_resources.h"
 #include "sim/features/planning/verdict/simulated_purchase.h"
+#include "sim/features/planning/words/answer_notes.h"
 #include "sim/features/planning/words/plan_evidence.h"
 #include "sim/features/planning/words/simulated_purchase_summary.h"
 

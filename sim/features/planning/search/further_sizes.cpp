@@ -176,6 +176,7 @@ private:
     void fill(double first, double last) {
         if (subject_.isCostly() || subject_.isJobQueue || subject_.roomyNodes == 0) return;
         first = std::ceil(std::max(fewest(), first) / step_) * step_;
+        last = std::min(last, largest());
         for (std::size_t i = 0; i < std::min(kMaxFilledSizes, question_.affordableRuns / 2); ++i)
             if (const double size = first + static_cast<double>(i) * step_; size <= last) add(size);
     }

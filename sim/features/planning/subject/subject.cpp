@@ -123,7 +123,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
         double items = 1;
         for (TaskId task(0); task.index() < scenario.graph->taskCount(); ++task.value)
             items = std::max<double>(items, scenario.graph->itemCount(task));
-        if (items > 1) subject.roomyNodes = 0;
+        subject.roomyNodes *= items;
         subject.longestChain /= items;
     }
     for (const std::string& name : measures.names())

@@ -1,4 +1,5 @@
 #include "sim/features/planning/words/cluster_report.h"
+#include "sim/features/planning/words/answer_notes.h"
 
 #include <algorithm>
 #include <cassert>

@@ -1,4 +1,5 @@
 #include "sim/features/planning/words/cluster_summary.h"
+#include "sim/features/planning/words/answer_notes.h"
 
 #include <algorithm>
 #include <cmath>
@@ -358,8 +359,7 @@ private:
         const bool namesGoal = isMet || question_.statedGoals().size() == 1;  // else the answer may only say "the goals"
         const Message assumed = question_.assumesGoals && namesGoal ? assumedGoalSentence(subject_) : Message();
         for (const Message& note : notesOnAnswer(result_))
-            if (note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) ||
-                (note.is(kFewerNotTried) && result_.isCutShort))
+            if (mayChangeDecision(note, result_))
                 sentences.push_back(note);
             else if (note != assumed)
                 summary_.warnings.push_back(note);

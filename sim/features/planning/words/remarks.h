@@ -7,14 +7,8 @@
 
 namespace loom {
 
-inline constexpr Text kLostFailures("This cluster lacks what %1 of the %2 stated failures name, so they are left out.");
-inline constexpr Text kFewRunsAffordable("Few runs were affordable%hint{; --runs buys more}.");
 inline constexpr Text kOtherSpeed("Durations in a file count for cores of 1 Gflop/s; these have %1.");
-inline constexpr Text kFewerNotTried("Fewer nodes were not tried.");
-inline constexpr Text kMoreNotTried("More nodes were not tried, and may be faster still.");
 
-// Warnings that qualify the answer. Machine-readable output includes them.
-Messages notesOnAnswer(const PlanResult& result);
 // How the usual run ends, and where one value is varied, how today's cluster and the configurations beside the answer do.
 Messages remarksOnAnswer(const PlanResult& result, const SettingNames& names = {});
 // The sentence on a configuration that is called `name`; then whether it is enough, how its usual run ends, or how many do not

@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sim/features/planning/words/answer_notes.h"
 #include "sim/features/planning/words/plan_tables.h"
 #include "sim/features/planning/words/remarks.h"
 #include "tests/support/run_command.h"

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "sim/features/planning/verdict/assumptions.h"
+#include "sim/features/planning/words/answer_notes.h"
 #include "sim/features/planning/words/remarks.h"
 #include "sim/features/planning/words/sentence.h"
 
