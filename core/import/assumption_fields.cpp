@@ -67,7 +67,9 @@ void describeAssumptions(Fields& f, Assumptions& assume) {
         .names(Referent::text)
         .since(kWithSpeedups)
         .texts(assume.split);
-    f.key("tests", "today's test files: those that the report lacks take its median time, and its others are left out")
+    f.key("tests",
+          "today's test files, or pytest's ids FILE::TEST: those that the report lacks take its median time, and its others are "
+          "left out")
         .names(Referent::text)
         .since(kWithContention)
         .texts(assume.tests);

@@ -21,7 +21,7 @@ const std::vector<std::string>& assumptionKeys() {
     return keys;
 }
 
-// A file on each line. Of pytest's ids and of Playwright's lines, "[project] › FILE:LINE:COLUMN › title", the file counts.
+// A file on each line. pytest's ids, "FILE::TEST", stay whole. Of Playwright's "[project] › FILE:LINE:COLUMN › title", the file counts.
 static Status readListOfTests(const std::string& path, std::vector<std::string>& files) {
     const Result<std::string> content = readContent(path, {.bytes = 64U << 20});
     if (!content) return failure("tests: %1", {content.error().in(path).message()});
@@ -34,11 +34,12 @@ static Status readListOfTests(const std::string& path, std::vector<std::string>&
         const std::string project(name.substr(0, hasProject ? name.find(kMark) + kMark.size() : 0));
         name.remove_prefix(project.size());
         if (name.starts_with("./")) name.remove_prefix(2);
+        const std::string test(name.substr(name.find("::") < name.find(kMark) ? name.find("::") : name.size()));
         name = name.substr(0, std::min(name.find(kMark), name.find("::")));
         // The runners' own remarks, such as "12 tests collected in 0.1s", have spaces and do not end as a file does.
         const std::size_t space = name.rfind(' '), dot = name.rfind('.');
         const bool isRemark = space != std::string_view::npos && (dot == std::string_view::npos || dot < space || dot + 1 == name.size() || std::isalpha(static_cast<unsigned char>(name[dot + 1])) == 0);
-        if (!name.empty() && !isRemark) files.push_back(project + std::string(name.substr(0, name.find(':', 2))));
+        if (!name.empty() && !isRemark) files.push_back(project + std::string(name.substr(0, name.find(':', 2))) + test);
     }
     std::ranges::sort(files);
     files.erase(std::unique(files.begin(), files.end()), files.end());

@@ -35,7 +35,7 @@ struct Assumptions {
     // Of a recorded run: the path of the file that states them, from the workload's folder, or kNoDependencies.
     std::string dependencies;
     std::vector<std::string> split;  // patterns of the test files whose tests are tasks of their own
-    std::vector<std::string> tests;  // today's test files; empty: those of the report
+    std::vector<std::string> tests;  // today's test files, or pytest's ids FILE::TEST; empty: those of the report
     std::optional<std::uint32_t> weeks;  // so many weeks of a log are drawn from the scenario's seed, in place of the log
 
     [[nodiscard]] bool empty() const { return *this == Assumptions{}; }

@@ -45,6 +45,7 @@ struct RecordedReplay {
     std::vector<RecordedStep> steps = {};  // by task, in their order
     std::vector<RecordedUse> uses = {};
     std::vector<RecordedPool> pools = {};
+    std::set<std::string, std::less<>> wholeFiles = {};  // the tasks that have several tests
     Message listAdvice = {};  // of tests: how their runner takes a list of the tasks, or why it cannot
 
     // Greedy, in the order of the recorded starts, which the priorities of one run's tasks hold.

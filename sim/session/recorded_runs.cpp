@@ -4,6 +4,7 @@
 #include <array>
 #include <cmath>
 #include <map>
+#include <ranges>
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -67,6 +68,12 @@ Message misfitOfRecords(const Scenario& scenario, const ReplayedRecord& record) 
                 "The run of %1 is simulated as %2, although its tasks take as long: it had another order or other limits. Times "
                 "near its size may be too long.",
                 {formatDuration(time), formatDuration(least, 3, time)});
+    for (const TaskContention::Record& fast : runs)
+        for (const TaskContention::Record& slow : runs | std::views::reverse)
+            if (fast.cores == slow.cores && fast.time < slow.time && isMisfit(fast.time, slow.time))
+                return joinSentences(
+                    {replay, Message("Runs on the same workers took %1 and %2, so task times are scaled to their mean.",
+                                     {formatDuration(fast.time), formatDuration(slow.time, 3, fast.time)})});
     for (const auto& [cores, time, simulated, leastScale] : runs)
         if (isMisfit(time, simulated))
             return replay.empty() ? Message(

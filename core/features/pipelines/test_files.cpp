@@ -1,6 +1,7 @@
 #include "core/features/pipelines/test_files.h"
 
 #include <algorithm>
+#include <cassert>
 #include <set>
 
 #include "core/base/ranges.h"
@@ -117,7 +118,13 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
         reported[keyOf(path.substr(0, path.find('$')))].push_back(&file);
         times.push_back(std::max(0.0, timeOfTests(file) + file.overhead));
     }
-    for (const std::string& listed : draft.assume().tests) {
+    std::map<std::string, std::vector<std::string>> testsOfListed;  // by file
+    for (const std::string& id : draft.assume().tests) {
+        const std::size_t mark = id.find("::");
+        std::vector<std::string>& tests = testsOfListed[id.substr(0, mark)];
+        if (mark != std::string::npos) tests.push_back(id.substr(mark + 2));
+    }
+    for (const auto& [listed, tests] : testsOfListed) {
         const auto [project, path] = projectAndFile(listed);
         listedProjects.insert(project);
         listedKeys.insert(keyOf(path));
@@ -129,7 +136,7 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
     std::set<const File*> taken;
     CaseTally added, deleted;
     std::string root;  // Jest lists absolute paths
-    for (const std::string& listed : draft.assume().tests) {
+    for (const auto& [listed, tests] : testsOfListed) {
         auto [project, path] = projectAndFile(listed);
         if (!namesProjects && listedProjects.size() == 1) project.clear();
         const std::size_t before = kept.size();
@@ -145,6 +152,7 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
                 const bool isOfOtherProject = namesProjects && !file->name.starts_with(project);
                 if (isOfOtherProject || (!taken.insert(file).second && (namesProjects || project.empty()))) continue;
                 File& copy = kept.emplace_back(*file);
+                if (runner == TestRunner::pytest) copy.listedTests = tests;
                 if (!namesProjects)
                     copy.name = project + (runner == TestRunner::pytest && found->first == keyOf(end) ? end : copy.name);
             }
@@ -156,9 +164,9 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
     }
     for (File& file : kept)
         if (file.name.starts_with(root)) file.name.erase(0, root.size());
-    if (added.count() == draft.assume().tests.size())
+    if (added.count() == testsOfListed.size())
         return failure("the report has none of the listed tests: it has '%1', and the list has '%2'",
-                       {files_.front().name, draft.assume().tests.front()});
+                       {files_.front().name, testsOfListed.begin()->first});
     for (const File& file : files_)
         if (!taken.contains(&file)) deleted.add(file.name);
     draft.tellAssumed(
@@ -171,8 +179,29 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
     return Done{};
 }
 
+std::vector<TestFiles::Test> TestFiles::todaysTestsOf(const File& file, CaseTally& added, CaseTally& deleted) {
+    assert(!file.tests.empty());
+    if (file.listedTests.empty()) return file.tests;
+    std::set<std::string_view> unreported(file.listedTests.begin(), file.listedTests.end());
+    std::vector<Test> tests;
+    std::vector<double> times;
+    for (const Test& test : file.tests) {
+        times.push_back(test.seconds);
+        if (unreported.erase(test.name) > 0)
+            tests.push_back(test);
+        else
+            deleted.add(file.name + "::" + test.name);
+    }
+    std::ranges::sort(times);
+    for (const std::string_view name : unreported) {
+        tests.push_back({std::string(name), times[times.size() / 2]});
+        added.add(file.name + "::" + tests.back().name);
+    }
+    return tests;
+}
+
 // The commands are from each runner's manual. Those of pytest 9.1, Jest 30 and Playwright 1.66 have been run with such lists.
-Message TestFiles::listAdvice(bool namesSingleTests) const {
+Message TestFiles::listAdvice(bool splitsUnlistedTests) const {
     constexpr const char* kCommands[]{"",
                                       "pytest @LIST",
                                       R"(tr '\n' '\0' < LIST | xargs -0 jest --runTestsByPath)",
@@ -191,10 +220,12 @@ Message TestFiles::listAdvice(bool namesSingleTests) const {
             "JEST_JUNIT_ADD_FILE_ATTRIBUTE=true}2.",
             {title->name, runner == TestRunner::jest});
     if (runner == TestRunner::unknown) return Message("The lists name the tests as the report does.");
-    if (namesSingleTests && (runner == TestRunner::jest || runner == TestRunner::cypress || runner == TestRunner::go))
+    if (splitsUnlistedTests && (runner == TestRunner::jest || runner == TestRunner::cypress || runner == TestRunner::go))
         return Message("The lists name single tests, but this runner takes only lists of whole files or packages.");
-    return Message("%select{|Tests that were added to a split file since the report are in no list. }2Run each list with: %1",
-                   {kCommands[static_cast<std::size_t>(runner)], namesSingleTests});
+    return Message(
+        "%select{|The lists lack tests that a split file has gained since the report, and name those that it has lost. }2Run "
+        "each list with: %1",
+        {kCommands[static_cast<std::size_t>(runner)], splitsUnlistedTests});
 }
 
 Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
@@ -209,19 +240,21 @@ Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
         draft.addTask({.name = names.take(name), .kind = file.name, .runtime = seconds, .work = {}, .cores = {}});
     };
     std::size_t tests = 0;
-    bool sharesOverhead = false, keepsFileWhole = false;
+    bool sharesOverhead = false, splitsUnlistedTests = false;
+    CaseTally added, deleted;
     for (const File& file : files_) {
         const double sum = timeOfTests(file);
         tests += file.tests.size();
         const bool isSplit =
             spread || ranges::any_of(patterns, [&](const std::string& pattern) { return fitsPattern(pattern, file.name); });
         if (!isSplit || file.tests.size() < 2) {
-            keepsFileWhole = keepsFileWhole || file.tests.size() > 1;
+            if (file.tests.size() > 1) run.wholeFiles.insert(file.name);
             add(file.name, file, std::max(0.0, sum + file.overhead));
             continue;
         }
         sharesOverhead = sharesOverhead || file.overhead > 0.01 * sum;
-        for (const Test& test : file.tests)
+        splitsUnlistedTests = splitsUnlistedTests || file.listedTests.empty();
+        for (const Test& test : todaysTestsOf(file, added, deleted))
             add(file.name + mark + test.name, file,
                 std::max(0.0, test.seconds + file.overhead * (file.overhead < 0 && sum > 0
                                                                   ? test.seconds / sum
@@ -232,6 +265,11 @@ Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
             return failure("no test file or suite fits '%1', in which * stands for any text; the first is '%2'",
                            {pattern, files_.front().name});
     draft.fact("tests", static_cast<double>(tests));
+    draft.tellAssumed(added, Text("%1 listed %plural{test is not in the report and takes|tests are not in the report and take}1 "
+                                  "the median time of the same file"));
+    draft.tellDropped(
+        deleted,
+        Text("%1 %plural{test of the report is not listed and is|tests of the report are not listed and are}1 left out"));
     if (sharesOverhead)
         draft.tellAssumed(Message("the tests of a split file share its set-up time, although each worker may need all of it"));
     if (spread)
@@ -240,10 +278,10 @@ Status TestFiles::addTasks(ToolRun run, WorkloadDraft& draft) {
     draft.tellDropped(repeated_,
                       Text("%1 %plural{test is in several reports and counts|tests are in several reports and count}1 once"));
     // pytest-xdist spreads single tests unless it is told to keep files whole. No option splits only some files.
-    if (keepsFileWhole && !run.workersOption.empty())
+    if (!run.wholeFiles.empty() && !run.workersOption.empty())
         run.workersOption = draft.taskCount() > files_.size() ? "" : "pytest --dist loadfile -n";
     run.hasTests = true;
-    run.listAdvice = joinSentences({missing, listAdvice(draft.taskCount() > files_.size())});
+    run.listAdvice = joinSentences({missing, listAdvice(splitsUnlistedTests)});
     draft.replayAs(std::move(run));
     return Done{};
 }

@@ -41,6 +41,7 @@ private:
         std::map<std::string, std::size_t> reportOfTest = {};
         double overhead = 0;  // s
         std::size_t reportOfOverhead = 0;
+        std::vector<std::string> listedTests = {};  // today's; empty if the list names only the file
     };
     File& fileCalled(const std::string& name);
     static double timeOfTests(const File& file);
@@ -49,7 +50,9 @@ private:
     Message findPytestFiles(WorkloadDraft& draft);
     // Follows Assumptions::tests. No test can be added after it.
     Status keepListedFiles(WorkloadDraft& draft);
-    [[nodiscard]] Message listAdvice(bool namesSingleTests) const;
+    // The file's tests as today's list has them. The tallies count the differences from the report.
+    static std::vector<Test> todaysTestsOf(const File& file, CaseTally& added, CaseTally& deleted);
+    [[nodiscard]] Message listAdvice(bool splitsUnlistedTests) const;
 
     TextTable names_;
     std::vector<File> files_;  // by number in `names_`

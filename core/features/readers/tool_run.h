@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -43,6 +44,7 @@ struct ToolRun {
     std::vector<bool> runsWithDependencies = {};  // by run, those for which the reader has added them nevertheless
     bool readsDependencies = false;               // the reader has followed Assumptions::dependencies
     bool hasTests = false;
+    std::set<std::string, std::less<>> wholeFiles = {};  // the tasks that have several tests
     bool hasUnorderedRows = false;  // users sort them at will, so tasks that started together are ordered by their names
     // Only of a tool that queues no task while all its workers are idle: the seconds that it may sleep between two tasks on one
     // worker. They are no fixed part.

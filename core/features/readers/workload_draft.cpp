@@ -131,6 +131,7 @@ void WorkloadDraft::replay(const ToolRun& run) {
     replay.cores = workers;
     replay.runs = times.runCount();
     replay.hasTests = run.hasTests;
+    replay.wholeFiles = run.wholeFiles;
     replay.workersOption = run.workersOption;
     replay.steps = run.steps;
     replay.uses = run.uses;

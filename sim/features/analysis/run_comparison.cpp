@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "core/base/stable_sort.h"
+#include "core/base/statistics.h"
 #include "core/base/units.h"
 #include "core/model/graph/job_cores.h"
 #include "core/results/trace/limiting_path.h"
@@ -59,12 +60,23 @@ Message slowerInnerStepSentence(const RecordedReplay& slower, const RecordedRepl
                    {names.second, shortStepName(names.first), formatDuration(times[0], 3, times[1]), formatDuration(times[1])});
 }
 
+// The number of the pool's tasks that another run has too.
+std::size_t tasksOfPoolIn(const RecordedPool& pool, const TaskGraph& own, const TaskGraph& other) {
+    std::set<std::uint32_t> tasks;
+    for (const auto& [task, slot] : pool.heldSlots)
+        if (other.find(own.name(TaskId(task)))) tasks.insert(task);
+    return tasks.size();
+}
+
 // A reader may leave out a pool that has a slot for each of its tasks.
 Message smallerPoolSentence(const ReplayedRecord& slower, const ReplayedRecord& faster) {
     const std::vector<RecordedPool>& others = faster.replay->scenario->report.replay->pools;
     for (const RecordedPool& pool : slower.replay->scenario->report.replay->pools)
         if (const auto other = std::ranges::find(others, pool.name, &RecordedPool::name);
-            pool.heldSlots.size() > pool.slotCount && (other == others.end() || other->slotCount > pool.slotCount))
+            pool.heldSlots.size() > pool.slotCount &&
+            (other != others.end()
+                 ? other->slotCount
+                 : tasksOfPoolIn(pool, *slower.replay->scenario->graph, *faster.replay->scenario->graph)) > pool.slotCount)
             return Message("The pool '%1' has only %2 %plural{slot|slots}2 in %3, and allows more in %4.",
                            {pool.name, pool.slotCount, slower.name, faster.name});
     return {};
@@ -140,6 +152,11 @@ RunComparison compareRecords(std::span<const ReplayedRecord> records) {
         {smallerPoolSentence(slower, faster), changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total),
          slowerInnerStepSentence(*slower.replay->scenario->report.replay, *faster.replay->scenario->report.replay, total),
          newStepsSentence(slower, faster), moreTasksSentence(slower, faster)});
+    for (const ReplayedRecord* record : {&slower, &faster})
+        if (!(record->recorded() > 0))
+            comparison.changes =
+                joinSentences({Message("%1 states no time of the whole run, so its time is that of its replay.", {record->name}),
+                               comparison.changes});
     return comparison;
 }
 
@@ -208,14 +225,23 @@ Result<std::vector<SlowedStep>> slowedStepsOf(ScenarioFile file, ImportCache& im
 Message scalingSentence(const TaskContention& contention, std::span<const SlowedStep> steps) {
     const std::vector<TaskContention::Record>& runs = contention.runs;
     const bool slows = !steps.empty();
-    if (!(runs.front().time > 0 && runs.back().time > 0))
+    const auto timesOn = [&](std::uint32_t cores) {
+        std::vector<double> times;
+        for (const TaskContention::Record& run : runs)
+            if (run.cores == cores && run.time > 0) times.push_back(run.time);
+        return times;
+    };
+    const std::vector<double> before = timesOn(runs.front().cores), after = timesOn(runs.back().cores);
+    if (before.empty() || after.empty())
         return slows
                    ? Message(
                          "Tasks took longer on more cores. They are assumed to slow each other, but other data may be the cause.")
                    : Message("Tasks took hardly longer on more cores.");
-    return Message("%1 times the cores made the recorded run %2 times as fast: tasks %select{hardly |}3slow each other.",
-                   {formatNumber(1.0 * runs.back().cores / runs.front().cores, 2),
-                    formatNumber(runs.front().time / runs.back().time, 2), slows});
+    return Message(
+        "%1 times the cores made the recorded run %2 times as fast%select{| on average}4: tasks %select{hardly |}3slow each "
+        "other.",
+        {formatNumber(1.0 * runs.back().cores / runs.front().cores, 2), formatNumber(mean(before) / mean(after), 2), slows,
+         before.size() + after.size() > 2});
 }
 
 Message slowedStepsSentence(std::span<const SlowedStep> steps) {

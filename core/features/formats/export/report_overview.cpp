@@ -10,6 +10,7 @@
 #include "core/systems/system_text.h"
 #include "core/io/text/text_escape.h"
 #include "core/systems/system.h"
+#include "core/results/trace/limiting_path.h"
 #include "core/results/trace/path_split.h"
 #include "core/results/trace/explain/task_account.h"
 #include "core/results/trace/task_fates.h"
@@ -36,7 +37,11 @@ std::string chainSentences(const ReportView& view) {
         said += " " + view.say(Message("It spent %1 on recovery and %2 on work that was wasted.",
                                        {of(PathPart::recovering), of(PathPart::wasted)}));
     if (view.run.scenario->system != nullptr && !view.run.scenario->system->graphShowsJob) return said;
-    return said + " " + view.say(Message("Its tasks waited %1 times for a busy core and %2 times for an input.", {cores, inputs}));
+    said += " " + view.say(Message("Its tasks waited %1 %plural{time|times}1 for a busy core and %2 %plural{time|times}2 for an input.", {cores, inputs}));
+    if (cores == 0) return said;
+    const PathTimes own = limitingPathOf(view.run).total;
+    return said + " " + view.say(Message("It includes the tasks that held those cores. Through dependencies alone, it has %1 of work and %2 of waiting for a core.",
+                                         {secondsText(Time::fromSeconds(own.work)), secondsText(Time::fromSeconds(own.waitingForCore))}));
 }
 
 // What a reader must not miss, whatever the makespan.

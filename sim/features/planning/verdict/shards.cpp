@@ -14,9 +14,8 @@ namespace loom {
 std::string longestTestFile(const Scenario& scenario) {
     if (!hasTests(scenario)) return {};
     const TaskGraph& graph = *scenario.graph;
-    const TaskId longest = stepsOfLongestChain(graph).at(0).longest;
-    // The kind of a test is its file.
-    return graph.name(longest) == graph.kindName(graph.kind(longest)) ? std::string(graph.name(longest)) : std::string();
+    const std::string_view longest = graph.name(stepsOfLongestChain(graph).at(0).longest);
+    return scenario.report.replay->wholeFiles.contains(longest) ? std::string(longest) : std::string();
 }
 
 std::vector<TestShard> shardsOf(const Run& run) {

@@ -13,7 +13,7 @@ struct TestShard {
     double time = 0;                 // s, when the last ends
 };
 
-// The longest task of a test suite, if that is a whole file. Otherwise the text is empty.
+// The longest task of a test suite, if that is a whole file of several tests. Otherwise the text is empty.
 std::string longestTestFile(const Scenario& scenario);
 
 // One for each node that ran something. The run must have kept the records of its tasks.

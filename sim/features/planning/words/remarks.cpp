@@ -18,6 +18,7 @@
 #include "core/systems/system.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/words/judged_figure.h"
+#include "sim/session/recorded_runs.h"
 
 namespace loom {
 
@@ -231,12 +232,12 @@ Message assumedClusterSentence(const PlanSubject& subject) {
     if (!subject.assumesCluster || countsInstances(subject)) return {};
     if (subject.file->taskChanges.contention.cores > 0)
         return subject.cluster.cores > 1 ? Message("A node has %1 cores, as in the record.", {subject.cluster.cores}) : Message();
-    if (const double recorded = subject.scenario->recordedMakespan.value_or(0);
-        recorded > 0 && subject.scenario->report.isOfOneRun())
+    if (const TaskContention::Record record = recordBeside(*subject.scenario);
+        record.time > 0 && subject.scenario->report.isOfOneRun())
         return Message(
             "The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here; tasks are assumed to take as long on any "
             "number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4",
-            {formatDuration(recorded), subject.cores, formatDuration(subject.makespan, 3, recorded),
+            {formatDuration(record.time), record.cores, formatDuration(subject.makespan, 3, record.time),
              subject.cluster.workersAreCores()});
     return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
                    {subject.cluster.nodes, subject.cores});
