@@ -154,6 +154,9 @@ private:
 
     void bisectBelow(std::size_t upper) {
         if (upper == 0 || upper >= sizes_.size()) return;
+        // The last size that the load rules out is a better guess than the middle.
+        const double overloaded = std::floor(cells_[upper - 1].bounds.coreLoad * sizes_[upper - 1] / step_) * step_;
+        if (subject_.coreLoad >= 1 && sizes_[upper - 1] < overloaded && overloaded < sizes_[upper]) return add(overloaded);
         const double half = std::floor((sizes_[upper] - sizes_[upper - 1]) / step_ / 2) * step_;
         if (2 * half > sizeResolutionAt(sizes_[upper - 1], subject_)) add(sizes_[upper - 1] + half);
     }

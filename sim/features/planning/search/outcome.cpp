@@ -56,7 +56,9 @@ void findSteadyState(PlanOutcome& outcome, const PointRuns& pointRuns, const Pla
         }
         outcome.metAsSimulated += met ? 1 : 0;
     }
-    outcome.isSteadyState = isConstant && isCorrected && outcome.runs > 1 && isErlangQueue(*question.subject->scenario);
+    const Scenario& scenario = *question.subject->scenario;
+    outcome.isSteadyState =
+        isConstant && isCorrected && (outcome.runs > 1 ? isErlangQueue(scenario) : formulasDecide(scenario, question.goals));
 }
 
 }  // namespace

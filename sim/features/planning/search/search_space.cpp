@@ -238,6 +238,11 @@ private:
         }
         if (!text("scheduler").empty()) question_.settings.push_back({kPlanScheduler, text("scheduler")});
         limitFailingRuns(lengthenSample());
+        // Long runs are not repeated only to show what formulas have decided.
+        if (constexpr std::size_t kFewRuns = 100; question_.usualBudget < kFewRuns && !subject_.isCostly() &&
+                                                  question_.variesOnlyNodes() &&
+                                                  formulasDecide(*subject_.scenario, question_.goals))
+            question_.usualBudget = 1;
         if (!question_.statesRuns) question_.affordableRuns = question_.usualBudget;
         return Done{};
     }

@@ -298,6 +298,14 @@ bool isErlangQueue(const Scenario& scenario) {
            SteadyQueue(jobs, scenario.platform->node(NodeId(0)).speed, kAnyLoad).isExponential();
 }
 
+bool formulasDecide(const Scenario& scenario, std::span<const PlanGoal> goals) {
+    const auto hasFormula = [](const PlanGoal& goal) {
+        const std::optional<TaskStatistic> statistic = parseTaskStatistic(goal.measure.name);
+        return statistic && statistic->quantity <= TaskQuantity::response && statistic->share != 0.0 && statistic->share != 1.0;
+    };
+    return ranges::all_of(goals, hasFormula) && isErlangQueue(scenario);
+}
+
 LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals) {
     constexpr double kLeastJobs = 10'000, kMostJobs = 200'000, kRunTimes = 50, kCycles = 2;
     const Scenario& scenario = *subject.scenario;

@@ -79,11 +79,18 @@ ValueRange usualSizes(const PlanSubject& subject, double cores) {
 
 std::vector<std::string> sizesOver(double from, double to, std::size_t most, const PlanSubject& subject) {
     if (subject.isLongLog()) return sizesOfLongLog(std::min(from, to), std::max(from, to), subject.cluster);
-    if (const ValueRange usual = usualSizes(subject, std::max<double>(subject.cluster.cores, subject.leastCores));
-        subject.isCostly() && from == usual.from && to == usual.to)
+    const ValueRange usual = usualSizes(subject, std::max<double>(subject.cluster.cores, subject.leastCores));
+    const bool isUsual = from == usual.from && to == usual.to;
+    if (subject.isCostly() && isUsual)
         return {settingText(std::clamp<double>(subject.cluster.nodes, std::min(from, to), std::max(from, to)))};
     std::vector<std::string> sizes =
         valuesOver({from, to, Dimension::number, static_cast<double>(subject.cluster.nodeStep)}, subject.isCostly() ? 3 : most);
+    // Where today's nodes cannot keep up, sizes that cannot either would tell nothing more.
+    const auto isOverloaded = [&](const std::string& size) {
+        return settingNumber(size) < subject.coreLoad * subject.cluster.nodes;
+    };
+    if (isUsual && subject.coreLoad >= 1 && sizes.size() > 2)
+        sizes.erase(sizes.begin() + 1, std::find_if_not(sizes.begin() + 1, sizes.end() - 1, isOverloaded));
     if (!subject.isJobQueue || most < kMaxPlanColumns) return sizes;
     for (const double size : {static_cast<double>(subject.cluster.nodes), tenNodesMore(subject)}) {
         const auto next = ranges::lower_bound(sizes, size, {}, settingNumber);

@@ -117,6 +117,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
         subject.recordedStretch = std::max({*scenario.recordedMakespan, areaBound(*scenario.graph, *scenario.platform),
                                             resourceBound(*scenario.graph, *scenario.platform).seconds}) /
                                   (loadPeriodOf(measures).value_or(1) * log->assume.demand.total());
+    if (subject.isSteadyLoad && hasWorkloadSource<Spec>(*subject.file)) subject.coreLoad = boundsOf(measures, subject).coreLoad;
     if (scenario.system == nullptr && !subject.hasClients)
         subject.roomyNodes = nodesWithRoom(scenario, subject.cluster, subject.isMixed);
     if (fitsPartitionsToCores(*subject.file)) {  // a larger cluster gets more and smaller partitions

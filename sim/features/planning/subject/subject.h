@@ -55,6 +55,7 @@ struct PlanSubject {
     bool assumesCluster = false;       // its cluster is a default, or was inferred from a log
     bool hasClients = false;           // some of its nodes are edge devices
     bool isSteadyLoad = false;         // a run is a sample of work that goes on
+    double coreLoad = 0;               // of today's cluster; see RunBounds
     double roomyNodes = 0;             // see nodesWithRoom(); 0 if the tasks depend on the cluster
     // Of a log: how many times longer than its jobs arrived its cluster took for them. So today's keeps up with the record.
     double recordedStretch = 0;

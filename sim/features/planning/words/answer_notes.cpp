@@ -177,7 +177,7 @@ Messages notesOnAnswer(const PlanResult& result) {
         result.settled && answer.enough && question.growsSizes && question.objective && question.objective->isEnd() &&
         largest.enough && largest.nodes < 2 * answer.nodes && (subject.roomyNodes == 0 || largest.nodes < subject.roomyNodes))
         notes.emplace_back(kMoreNotTried);
-    if (result.isCutShort) notes.emplace_back(kFewRunsAffordable);
+    if (result.isCutShort && !answer.isSteadyState) notes.emplace_back(kFewRunsAffordable);
     return notes;
 }
 
