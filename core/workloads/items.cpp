@@ -49,6 +49,7 @@ Result<TaskGraph> buildItems(const Params& params, std::uint64_t seed) {
             const double factor = (all - longest) / (all - times.front());
             for (double& each : times) each *= factor;
             times.front() = longest;
+            std::swap(times.front(), times[RandomStream(seed, Purpose::workload, 0).below(times.size())]);
         }
     }
     GraphBuilder builder;

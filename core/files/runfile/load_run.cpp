@@ -139,6 +139,8 @@ Result<RestoredRun> readScenarioAndRecords(OpenedRun& opened, const RunParts& pa
         file->modelRevision = ModelRevision::wholeCores;
     else if (metaOf(parts, kModelRevisionKey) == "5")
         file->modelRevision = ModelRevision::version19;
+    else if (metaOf(parts, kModelRevisionKey) == "6")
+        file->modelRevision = ModelRevision::version110;
     const Result<std::uint64_t> count = numberOf<std::uint64_t>(parts, "records");
     if (!count) return count.error();
     if (*count == 0) return failureAt("meta records", "a saved run has records");

@@ -22,6 +22,7 @@
 #include "core/scenario/workload/greedy_schedule.h"
 #include "core/scenario/workload/import_cache.h"
 #include "core/scenario/workload/job_sources.h"
+#include "core/scenario/workload/measured_model.h"
 #include "core/scenario/workload/runtime_columns.h"
 #include "core/scenario/workload/sampled_weeks.h"
 #include "core/scenario/workload/task_changes.h"
@@ -165,7 +166,9 @@ private:
         if (const auto* tasks = std::get_if<InlineWorkload>(&source))
             return inUsableSlots(buildInlineWorkload(*tasks, *scenario_.platform), place);
         if (isJobSource(source, file_.system.has_value())) return loadJob(source, seed, place + "workload");
-        const Spec& spec = std::get<Spec>(source);
+        Spec spec = std::get<Spec>(source);
+        if (&source == &file_.workload && fitsPartitionsToCores(file_) && file_.modelRevision > ModelRevision::version110)
+            spec = withPartitionsFor(std::move(spec), scenario_.platform->totalCores());
         Result<TaskGraph> graph = drawsForPlatform(spec) ? buildForPlatform(spec, seed, *scenario_.platform)
                                                          : buildWorkload(spec, seed, file_.begins.value_or(WallTime{}).plus(at));
         if (!graph) return failureAt(place + "workload", graph.error().message());
@@ -229,7 +232,8 @@ private:
             imported->warnings.insert(imported->warnings.end(), said.begin(), said.end());
         }
         if (reference.assume.weeks)
-            if (const Status sampled = sampleWeeks(*imported, *reference.assume.weeks, seed); !sampled)
+            if (const Status sampled = sampleWeeks(*imported, *reference.assume.weeks, reference.assume.demand.total(), seed);
+                !sampled)
                 return sampled.error().in(path);
         const bool isLog = imported->cluster && file_.modelRevision > ModelRevision::wholeCores;
         const TaskOrigin origin = imported->spansNodes ? TaskOrigin::wideJobs
@@ -263,7 +267,7 @@ private:
 }  // namespace
 
 bool graphFollowsPlatform(const ScenarioFile& file) {
-    bool follows = !file.taskChanges.contention.steps.empty();
+    bool follows = !file.taskChanges.contention.steps.empty() || fitsPartitionsToCores(file);
     forEachWorkloadSource(file, [&](const WorkloadSource& source, const std::string&) {
         const auto* spec = std::get_if<Spec>(&source);
         follows = follows || (spec == nullptr ? !std::holds_alternative<DescribedJob>(source)

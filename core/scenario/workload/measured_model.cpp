@@ -1,11 +1,13 @@
 #include "core/scenario/workload/measured_model.h"
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
 
 #include "core/base/units.h"
 #include "core/io/archive/run_schema.h"
 #include "core/io/fields/fields.h"
+#include "core/workloads/generator.h"
 
 namespace loom {
 
@@ -66,6 +68,22 @@ bool hasMeasuredTimes(const ScenarioFile& file) {
     const std::string* stated =
         workload != nullptr ? workload->find(workload->name == "image-recognition" ? "work" : "time") : nullptr;
     return stated != nullptr && *stated == file.of<MeasuredModel>().work;
+}
+
+bool fitsPartitionsToCores(const ScenarioFile& file) {
+    const auto* workload = std::get_if<Spec>(&file.workload);
+    return workload != nullptr && workload->find("max-partitions") != nullptr && !file.of<MeasuredModel>().work.empty();
+}
+
+Spec withPartitionsFor(Spec job, std::uint32_t cores) {
+    const auto numberAt = [&](const char* key) {
+        const Result<double> number = parseQuantity(job.find(key) != nullptr ? *job.find(key) : "", Dimension::number);
+        return number ? *number : 0;
+    };
+    const double most = numberAt("max-partitions"), items = std::max(numberAt("items"), numberAt("images"));
+    if (most >= 1 && items > most && cores > 0)
+        job.set("max-partitions", exactNumber(std::min<double>(std::max(1.0, std::floor(most / cores)) * cores, kMostTasks)));
+    return job;
 }
 
 Message measurementSentence(const ScenarioFile& file, double speed, double cores) {

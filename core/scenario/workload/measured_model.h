@@ -38,6 +38,11 @@ std::uint64_t itemsOfTasks(const TaskGraph& graph);
 // Whether the workload's time of an item is still the measured one.
 bool hasMeasuredTimes(const ScenarioFile& file);
 
+// Whether the workload is a measured job that states `max-partitions`.
+bool fitsPartitionsToCores(const ScenarioFile& file);
+// Such a job with as many partitions as keep all cores busy to its end. It stays if each of its items has a partition.
+Spec withPartitionsFor(Spec job, std::uint32_t cores);
+
 // What a plan must say of the model or the command that the scenario names: where it was measured, or that it plays no part. May
 // be empty. `speed` and `cores` are those of a planned node.
 Message measurementSentence(const ScenarioFile& file, double speed, double cores);

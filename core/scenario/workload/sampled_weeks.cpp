@@ -13,13 +13,13 @@
 
 namespace loom {
 
-Status sampleWeeks(ImportedWorkload& log, std::uint32_t weeks, std::uint64_t seed) {
-    constexpr double kWeek = 7 * kSecondsInDay;
-    constexpr double kLatestRelease = 1e10;  // s; simulated time cannot count so far
+Status sampleWeeks(ImportedWorkload& log, std::uint32_t weeks, double demand, std::uint64_t seed) {
+    const double length = 7 * kSecondsInDay / demand;  // s of a week
+    constexpr double kLatestRelease = 1e10;            // s; simulated time cannot count so far
     const TaskGraph& graph = *log.graph;
     if (graph.dataCount() > 0) return failureAt("assume.weeks", "is for a log of jobs, and these tasks exchange data");
     const auto weekOf = [&](TaskId job) {
-        return static_cast<std::size_t>(std::min(graph.release(job), kLatestRelease) / kWeek);
+        return static_cast<std::size_t>(std::min(graph.release(job), kLatestRelease) / length + 1e-10);
     };
     std::vector<std::vector<TaskId>> jobsOfWeek(1);
     for (const TaskId job : TaskSpan::consecutive(0, graph.taskCount())) {
@@ -43,7 +43,7 @@ Status sampleWeeks(ImportedWorkload& log, std::uint32_t weeks, std::uint64_t see
         for (const TaskId job : jobsOfWeek[week]) {
             TaskAttributes copy = attributesOf(graph, job);
             copy.name = "w" + std::to_string(place + 1) + "-" + copy.name;
-            copy.release += (static_cast<double>(place) - static_cast<double>(week)) * kWeek;
+            copy.release = std::max(0.0, copy.release + (static_cast<double>(place) - static_cast<double>(week)) * length);
             copies.emplace_hint(copies.end(), job, builder.addTask(copy));
         }
         for (const auto& [job, copy] : copies)

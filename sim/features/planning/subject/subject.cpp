@@ -95,11 +95,6 @@ std::optional<Axis> statedAxisOf(const PlanSubject& subject) {
 
 bool systemPays(const Scenario& scenario) { return scenario.system != nullptr && !scenario.system->currency.empty(); }
 
-bool fitsPartitionsToCores(const ScenarioFile& file) {
-    const auto* workload = std::get_if<Spec>(&file.workload);
-    return workload != nullptr && workload->find("max-partitions") != nullptr && !file.of<MeasuredModel>().work.empty();
-}
-
 void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     if (measures.metrics().makespan > 0) subject.makespan = measures.metrics().makespan;
     subject.longestChain = measures.metrics().criticalPathSeconds;
@@ -232,22 +227,7 @@ RunWord runWordOf(const PlanSubject& subject, std::optional<WallTime> begins) {
     return hour >= 17 || hour < 4 ? RunWord::night : RunWord::day;
 }
 
-PlanPoint completedPoint(const PlanSubject& subject, PlanPoint point) {
-    constexpr const char* kPath = "workload.max-partitions";
-    if (!fitsPartitionsToCores(*subject.file) || ranges::count(point, kPath, &Setting::path) > 0) return point;
-    const std::string* most = std::get<Spec>(subject.file->workload).find("max-partitions");
-    const auto at = [&](const char* path, const char* other, double today) {
-        return quantityAt(point, path, Dimension::number, quantityAt(point, other, Dimension::number, today));
-    };
-    const double cores =
-        at(kClusterNodes, "platform.nodes", subject.cluster.nodes) * at(kClusterCores, "platform.cores", subject.cluster.cores);
-    if (const double waves = std::max(1.0, std::floor(settingNumber(*most) / cores)); cores != subject.cores && !subject.isMixed)
-        point.push_back({kPath, settingText(waves * cores)});
-    return point;
-}
-
 Result<ScenarioFile> scenarioOfRun(const PlanSubject& subject, PlanPoint point, std::size_t run) {
-    point = completedPoint(subject, std::move(point));
     std::optional<Spec> scheduler;
     const auto chosen = ranges::find(point, kPlanScheduler, &Setting::path);
     if (chosen != point.end() && !subject.file->workloads.empty()) {

@@ -103,8 +103,6 @@ double leastNodesFor(const PlanSubject& subject, double cores);
 // Chosen by the time over which jobs arrive, else by the hour at which the work begins.
 RunWord runWordOf(const PlanSubject& subject, std::optional<WallTime> begins);
 
-// The point with what follows from its size. A measured job gets as many partitions as keep all cores busy to its end.
-PlanPoint completedPoint(const PlanSubject& subject, PlanPoint point);
 // The scenario of a point under the seed that is `run` after its own.
 Result<ScenarioFile> scenarioOfRun(const PlanSubject& subject, PlanPoint point, std::size_t run);
 

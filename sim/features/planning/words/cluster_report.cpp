@@ -267,7 +267,7 @@ Report reportOfStage(const ClusterStudy& study, PlanStage stage, bool allCells) 
 std::string commandOfCell(const ClusterStudy& study, const PlanOutcome& cell, std::size_t run) {
     if (!study.result) return {};
     const PlanSubject& subject = *study.result->question.subject;
-    const PlanPoint point = completedPoint(subject, changedPoint(study.fitted, cell.point));
+    const PlanPoint point = changedPoint(study.fitted, cell.point);
     std::vector<std::string> words = study.input.runWords();
     for (std::string& word : study.input.optionWords(point)) words.push_back(std::move(word));
     for (const Setting& setting : point) {
