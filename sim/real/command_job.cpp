@@ -43,8 +43,11 @@ std::vector<ItemRun> runsOfInputs(std::vector<ItemRun> runs, const std::vector<s
 }  // namespace
 
 Message CommandSample::announcement() const {
-    const Message first("The command really runs: once for each of %1 of the %2 inputs, on %3 %plural{worker|workers}3.",
-                        {together.size(), command.files.size(), file.real.workers});
+    Message first("The command really runs: once for each of %1 of the %2 inputs, on %3 %plural{worker|workers}3.",
+                  {together.size(), command.files.size(), file.real.workers});
+    if (file.real.workers < statedWorkers)
+        first = joinSentences({first, Message("So few inputs cannot keep %1 workers busy, so all figures are for %2.",
+                                              {statedWorkers, file.real.workers})});
     return alone.empty()
                ? first
                : joinSentences({first, Message("Then it runs a second time for %1 of these, on one worker.", {alone.size()})});
@@ -54,7 +57,7 @@ Result<CommandSample> planCommandSample(RealSpec real, std::size_t size, std::ui
     Result<ConfirmedCommand> command = confirmedCommand(real.command, real.inputs);
     const Result<std::uint32_t> workers = command ? realWorkers(real, UINT32_MAX, nullptr) : command.error();
     if (!workers) return workers.error();
-    CommandSample sample{.command = std::move(*command)};
+    CommandSample sample{.command = std::move(*command), .statedWorkers = real.workers};
     sample.together =
         sampleOfInputs(sample.command.sizes, size > 0 ? size : std::max(kUsualSample, 4 * std::size_t{*workers}), seed);
     real.kernel = {"command", {}};

@@ -17,6 +17,7 @@ struct CommandSample {
     ScenarioFile file{};  // has no workload yet
     ConfirmedCommand command{};
     std::vector<std::uint32_t> together{}, alone{};  // the inputs that run on all workers, and again on one
+    std::uint32_t statedWorkers = 0;                 // 0: the usual number
 
     // Says that the command really runs, and how often.
     [[nodiscard]] Message announcement() const;

@@ -78,12 +78,13 @@ WorkerSlowdown slowdownOf(const ItemSample& sample) {
         if (!run.failed) alone[run.item] = run.elapsed;
     const std::size_t cold = sample.together.size() >= 3 * std::size_t{sample.workers} ? sample.workers : 0;
     WorkerSlowdown found;
-    double onAll = 0, onOne = 0;
+    double onAll = 0, onOne = 0, pairs = 0;
     for (const ItemRun& run : sample.together) {
         found.times.push_back(run.elapsed);
         if (found.times.size() <= cold || run.failed || !alone.contains(run.item)) continue;
         onAll += run.elapsed;
         onOne += alone[run.item];
+        ++pairs;
     }
     if (sample.workers == 1) return found;
     if (onOne == 0) {
@@ -95,14 +96,16 @@ WorkerSlowdown slowdownOf(const ItemSample& sample) {
             {percentOf(onOne / onAll)});
     } else {
         found.factor = std::max(1.0, onAll / onOne);
-        double first = 0, steady = 0;  // s of the first inputs that ran again: as measured, and as later ones would take
+        // The first inputs that ran again, and the s by which later ones would take longer. A long input does not queue longer.
+        double repeated = 0, missed = 0;
         for (std::size_t i = 0; i < cold; ++i)
             if (const auto again = alone.find(sample.together[i].item); again != alone.end()) {
                 if (found.times[i] > kColdStart * *found.factor * again->second) found.times[i] = *found.factor * again->second;
-                first += found.times[i];
-                steady += *found.factor * again->second;
+                ++repeated;
+                missed += std::min(*found.factor * again->second, again->second + (onAll - onOne) / pairs) - found.times[i];
             }
-        for (std::size_t i = 0; i<cold&& * found.factor> kQueueing && steady > first; ++i) found.times[i] *= steady / first;
+        if (*found.factor > kQueueing && missed > 0)
+            for (std::size_t i = 0; i < cold; ++i) found.times[i] += missed / repeated;
     }
     return found;
 }
@@ -192,10 +195,16 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
         job.file.taskChanges.contention = {
             sample.workers, sample.workers, {{kItemKind, std::round(1000 * share) / 1000}}, {}, true};
     if (!slowdown.doubt.empty()) job.warnings.push_back(slowdown.doubt);
+    const double longestRun = std::ranges::max(sample.together, {}, &ItemRun::elapsed).elapsed;
+    if (constexpr double kNotableShare = 0.1; longestRun - fit.longest > kNotableShare * std::max(fit.longest, 1.0))
+        job.warnings.push_back(
+            Message("One of the first inputs took %1, but far less when it ran again, so that counts as the program's "
+                    "start. If a cache made it faster, the prediction is too low.",
+                    {formatDuration(longestRun)}));
 
     job.findings = {
         Message("An input takes %1 on average, with a standard deviation of %2, and the longest of the sample took %3.",
-                {formatDuration(fit.mean), formatDuration(spread * fit.mean), formatDuration(fit.longest)}),
+                {formatDuration(fit.mean), formatDuration(spread * fit.mean), formatDuration(longestRun)}),
         fit.slope > 0 ? Message("The time grows by %1 with each MB of the input.", {formatDuration(1e6 * fit.slope)})
         : std::sqrt(covarianceOf(sizes, sizes)) <= 0.05 * mean(sizes)
             ? Message("The inputs have about the same size, so the effect of the size is not known.")

@@ -31,7 +31,8 @@ class Measurement(NamedTuple):
     report: dict[str, Any]
 
     def __str__(self) -> str:
-        return "\n".join([self.report["answer"], *self.report["notes"]])
+        failed = f"It failed for {self.report['failed']} of the inputs that ran."
+        return "\n".join([self.report["answer"], *[failed] * (self.report["failed"] > 0), *self.report["notes"]])
 
 
 def _processor_seconds() -> float:
@@ -84,7 +85,9 @@ def _run_pass(pipes: Sequence[Connection], items: Sequence[int], inputs: Sequenc
 def _size_of(item: object) -> int:
     if isinstance(item, (str, os.PathLike)) and os.path.isfile(item):
         return os.path.getsize(item)
-    return len(item) if isinstance(item, (str, bytes, bytearray)) else int(getattr(item, "nbytes", 0))
+    if isinstance(item, str):
+        return len(item.encode(errors="replace"))
+    return len(item) if isinstance(item, (bytes, bytearray)) else int(getattr(item, "nbytes", 0))
 
 
 def _sample_of(sizes: Sequence[int], count: int, seed: int) -> list[int]:
@@ -111,6 +114,8 @@ def _time_function(function: Callable[[Any], object], inputs: Sequence[Any], wor
     again = chosen[::math.ceil(len(chosen) / _USUAL_SAMPLE)] if min(workers, len(chosen)) > 1 else []
     times: dict[str, Any] = {"name": getattr(function, "__name__", "function"), "sizes": sizes,
                              "workers": min(workers, len(chosen))}
+    if len(chosen) < workers:
+        warn(f"{len(chosen)} inputs cannot keep {workers} workers busy, so all figures are for {len(chosen)}")
     print(f"The function really runs: once for each of {len(chosen)} of the {len(inputs)} inputs,",
           f"and again for {len(again)} of these{', and then once for every input' * run_all}.", file=sys.stderr)
     context, pipes, processes = multiprocessing.get_context("fork"), [], []
