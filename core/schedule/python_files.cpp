@@ -1,8 +1,11 @@
 #include "core/schedule/python_files.h"
 
+#include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <mutex>
 #include <set>
+#include <sstream>
 #include <utility>
 
 #include "core/base/trim.h"
@@ -39,6 +42,28 @@ std::string fileOfScript(const std::string& name) {
     const bool hasName =
         mark != std::string::npos && !name.substr(mark).contains('/') && lowerCase(name.substr(0, mark)).ends_with(".py");
     return hasName ? name.substr(0, mark) : name;
+}
+
+// Any word of a line with "import" counts if a module has its name, since one file too many does no harm.
+std::vector<std::string> modulesImportedBy(const std::string& path) {
+    if (!namesPython(path)) return {};
+    std::vector<std::string> files{path};
+    for (std::size_t next = 0; next < files.size(); ++next) {
+        std::ifstream file(files[next]);
+        for (std::string line; std::getline(file, line);) {
+            if (!line.contains("import ")) continue;
+            std::ranges::replace_if(
+                line, [](char letter) { return std::string_view(",;().").contains(letter); }, ' ');
+            std::istringstream words(line);
+            std::error_code failed;
+            for (std::string word; words >> word;)
+                if (std::string module = std::filesystem::path(path).replace_filename(word + ".py").string();
+                    std::ranges::count(files, module) == 0 && std::filesystem::is_regular_file(module, failed))
+                    files.push_back(std::move(module));
+        }
+    }
+    files.erase(files.begin());
+    return files;
 }
 
 void allowPythonFile(const std::string& path) {

@@ -4,6 +4,7 @@
 
 #include <span>
 #include <string>
+#include <vector>
 
 #include "core/base/function.h"
 #include "core/base/result.h"
@@ -13,6 +14,9 @@ namespace loom {
 bool namesPython(const std::string& name);
 // The name of any script without ":NAME".
 std::string fileOfScript(const std::string& name);
+
+// The modules beside a file of Python that it imports, also through each other. Empty for any other file.
+std::vector<std::string> modulesImportedBy(const std::string& path);
 
 void allowPythonFile(const std::string& path);
 // Allows the files that the user has typed among these words, also in lists. Their paths start at the current folder.

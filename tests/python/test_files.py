@@ -1,6 +1,7 @@
 """Schedulers and metrics in files of Python, constraints, labels and bars: on the command line and in the module."""
 import json
 import math
+import random
 import re
 import shlex
 import subprocess
@@ -62,6 +63,42 @@ class Schedulers(InFolder):
         self.assertEqual((self.folder / "t.tex").read_text(), study.latex)
         study.save_figure(self.folder / "same.svg")
         self.assertEqual((self.folder / "f.svg").read_text(), (self.folder / "same.svg").read_text())
+
+    def test_a_file_runs_anew_with_seeded_random_numbers_in_the_module_too(self):
+        path = self.folder / self.write("dice.py", """import random
+turn = random.randrange(4)
+def dice(view):
+    global turn
+    for task in view.ready:
+        if nodes := view.nodes.fitting(task):
+            turn += random.randrange(2)
+            view.place(task, nodes[turn % len(nodes)][0])
+""")
+        platform, state = "star[nodes=4,speeds=1Gf;2Gf;3Gf;0.5Gf]", random.getstate()
+        printed = self.data("compare", GRAPHS[0], "--platform", platform, "--schedulers", path, "--repeat", 4)["rows"][0]
+        own = clusterloom.compare(GRAPHS[0], [path], platforms=platform, repeat=4, jobs=2).json["rows"][0]
+        self.assertGreater(printed["ci95"], 0)
+        self.assertEqual((printed["makespan"], printed["ci95"]), (own["makespan"], own["ci95"]))
+        self.assertEqual(random.getstate(), state)
+
+    def test_kept_results_are_not_used_after_a_metric_a_module_or_a_trace_has_changed(self):
+        self.write("s.json", {**RENTED, "begins": "2026-03-01 00:00", "power": {"nodes": [{"peak": 1000}], "carbon": "grid.csv"}})
+        files = {"own.py": "from helper import K\ndef own(run): return K + {}", "helper.py": "K = {}",
+                 "grid.csv": "time,carbon\n2026-03-01 00:00,{}\n2026-03-01 12:00,5\n"}
+        for name, text in files.items():
+            self.write(name, text.format(1))
+        words = ("sweep", "s.json", "--vary", "seed=1,2", "--metric", "own.py", "--metric", "carbon", "--csv")
+        tournament = ("tournament", "s.json", "--schedulers", "heft,fifo", "--repeat", 2, "--rank-by", "own.py[better=less]")
+        for name, text in files.items():
+            before = self.answer(*words, "--results", "kept")
+            self.answer(*tournament, "--out", name + ".json")
+            self.write(name, text.format(200))
+            self.assertNotEqual(self.answer(*words, "--results", "kept"), before, name)
+            self.assertIn(name + ": has changed", self.command(*tournament, "--out", name + ".json").stderr)
+
+    def test_a_result_that_breaks_the_budget_is_not_the_best_of_the_table(self):
+        self.write("s.json", {**RENTED, "plan": {"budget": "2 EUR"}})
+        self.assertRegex(self.answer("compare", "s.json", "--schedulers", "heft,fifo"), r"heft .* does not count.*\nfifo .*\+0 %")
 
     def test_a_static_class_with_parameters_is_chosen_by_its_name(self):
         self.write("two.py", """import clusterloom

@@ -2,15 +2,49 @@
 from __future__ import annotations
 
 import os
+import random
 import re
 import sys
 import tokenize
 import types
-from typing import Any, Optional
+from typing import Any, ClassVar, Optional
+
+import numpy as np
 
 from ._errors import Error
 
 _NAME = re.compile(r"(.*\.py)(?::(\w+))?(\[.*\])?", re.IGNORECASE | re.DOTALL)
+
+
+def seed_random_numbers(seed: int) -> None:
+    random.seed(seed)
+    np.random.seed(seed % 2**32)
+
+
+class RandomStreams:
+    """The states of `random` and `numpy.random` for one simulation. Several take turns, and the caller's come back at the end."""
+
+    _CALLER = 0
+    _active: ClassVar[int] = _CALLER
+    _waiting: ClassVar[dict[int, tuple[Any, Any]]] = {}  # by id()
+
+    @classmethod
+    def _switch(cls, key: int, seed: int) -> None:
+        cls._waiting[cls._active], cls._active = (random.getstate(), np.random.get_state()), key
+        if states := cls._waiting.pop(key, None):
+            random.setstate(states[0])
+            np.random.set_state(states[1])
+        else:
+            seed_random_numbers(seed)
+
+    def activate(self, seed: int) -> None:
+        if self._active != id(self):
+            self._switch(id(self), seed)
+
+    def __del__(self) -> None:
+        if self._active == id(self):
+            self._switch(self._CALLER, 0)
+        self._waiting.pop(id(self), None)
 
 
 def defined_in(path: str, text: str, name: str) -> Any:

@@ -8,16 +8,13 @@ from __future__ import annotations
 import functools
 import json
 import os
-import random
 import sys
 import traceback
 from pathlib import Path
 from typing import Any
 
-import numpy as np
-
 from ._errors import Error
-from ._files import defined_in
+from ._files import defined_in, seed_random_numbers
 from ._native import runs, scenarios
 from ._run import Run
 from ._scheduler import _rules_of, unwrapped
@@ -36,8 +33,7 @@ def _declare(request: dict[str, Any]) -> str:
 
 def _simulate(request: dict[str, Any]) -> str:
     """Writes the packed run of a scenario, whose schedulers `own:NAME` are the "sources"."""
-    random.seed(request["seed"])
-    np.random.seed(request["seed"] % 2**32)
+    seed_random_numbers(request["seed"])
     makers = {name: functools.partial(_rules_of, _definition(source), len(request["sources"]) > 1)
               for name, source in request["sources"].items()}
     scenario = scenarios.Scenario.parse(request["scenario"], request["folder"])

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Any, Callable, Mapping, NamedTuple, Optional, Protocol, SupportsIndex, TypeVar, Union, overload
 
 from ._errors import Error
-from ._files import named_file
+from ._files import RandomStreams, named_file
 from ._native.view import View
 from ._program import ProcessMaker, declaration_of, is_program, joined_arguments, with_arguments
 
@@ -176,6 +176,29 @@ def _rules_of(scheduler: Any, copies: bool) -> Rules:
     return Rules(plan, react, grew, second_attempt, replan, insertion, _declaration_of(scheduler))
 
 
+class _RunOfFile:
+    """One simulation under a scheduler's file. As on the command line, the file runs anew after the seeding of random numbers."""
+
+    def __init__(self, text: str) -> None:
+        self._text = text
+        self._rules: Optional[Rules] = None
+        self._streams = RandomStreams()
+
+    def call(self, rule: str, view: View, *arguments: object) -> Any:
+        self._streams.activate(view.seed)
+        if self._rules is None:
+            found = named_file(self._text)
+            assert found is not None
+            self._rules = _rules_of(unwrapped(self._text, found[1]), False)
+        return getattr(self._rules, rule)(view, *arguments)
+
+
+def _rules_of_file(text: str, definition: object) -> Rules:
+    declared, run = _rules_of(definition, False), _RunOfFile(text)
+    calls: dict[str, Any] = {rule: functools.partial(run.call, rule) for rule in Rules._fields[:5] if getattr(declared, rule)}
+    return declared._replace(**calls)
+
+
 class OwnSchedulers:
     """The schedulers and programs in Python of one call, by name.
 
@@ -245,5 +268,7 @@ class OwnSchedulers:
         if is_program(scheduler):
             self.makers[name] = ProcessMaker(scheduler, raises=not self._copies)
             return f"{_OWN}{name}{scheduler._arguments}"
-        self.makers[name] = functools.partial(_rules_of, scheduler, self._copies)
+        file = next((text for text, loaded in self._loaded.items() if loaded.scheduler is scheduler), None)
+        self.makers[name] = functools.partial(_rules_of_file, file, scheduler) if file else \
+            functools.partial(_rules_of, scheduler, self._copies)
         return _OWN + name + arguments

@@ -8,6 +8,7 @@
 #include "core/base/ranges.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/import/importer.h"
+#include "core/results/measures/own_metric.h"
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/default_network.h"
 #include "core/scenario/operations/saved_questions.h"
@@ -16,6 +17,7 @@
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/sites.h"
 #include "core/scenario/workload/workload_sources.h"
+#include "core/schedule/python_files.h"
 #include "core/schedule/scheduler.h"
 
 namespace loom {
@@ -223,6 +225,12 @@ std::vector<NamedFile> namedFiles(const TournamentQuestion& question) {
         probe.platform = *cluster.platform;
         add(probe);
     }
+    if (const std::optional<OwnMetric> own = OwnMetric::named(question.rankBy);
+        own && seen.insert(fileOfScript(own->spec.name)).second)
+        files.push_back({FileRole::script, fileOfScript(own->spec.name)});
+    for (std::size_t i = 0, named = files.size(); i < named; ++i)
+        for (std::string& module : modulesImportedBy(files[i].path))
+            if (seen.insert(module).second) files.push_back({FileRole::script, std::move(module)});
     return files;
 }
 

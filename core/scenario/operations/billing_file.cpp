@@ -330,6 +330,13 @@ Result<LoadedPrices> loadPrices(const ScenarioFile& file, bool withEgress) {
     return loaded;
 }
 
+std::vector<std::string> traceFilesOf(const SheetSource& source, const std::string& folder) {
+    const std::string file = (std::filesystem::path(folder) / source.name).string();
+    const Result<std::string> text = source.namesFile() ? textOfSheetFile(file) : source.json;
+    const Result<Json> json = text && !text->empty() ? parseJson(*text, kSheetLimits) : Json();
+    return json ? traceFilesOf(*json, source.namesFile() ? folderOf(file) : folder) : std::vector<std::string>();
+}
+
 Status resolveBilling(Scenario& scenario) {
     const ScenarioFile& file = scenario.file;
     // A scenario that shares its graph with another has that one's warnings.

@@ -15,6 +15,8 @@ struct LoadedPrices {
     Messages warnings;
 };
 Result<LoadedPrices> loadPrices(const ScenarioFile& file, bool withEgress = false);
+// The CSV files of a sheet of prices or of power. A sheet that cannot be read has none.
+std::vector<std::string> traceFilesOf(const SheetSource& source, const std::string& folder);
 // The platform must have been built.
 Status resolveBilling(Scenario& scenario);
 

@@ -81,15 +81,29 @@ bool namesTraceFile(const Json& value) {
     return name.ends_with(".csv") || name.contains(".csv#");
 }
 
+// The path and the column, which may be empty.
+static std::pair<std::string, std::string> placeOfTrace(const Json& value, const std::string& folder) {
+    const std::string name = value.get<std::string>();
+    const std::size_t mark = lowerCase(name).find(".csv#");
+    const bool hasColumn = mark != std::string::npos;
+    return {(std::filesystem::path(folder) / (hasColumn ? name.substr(0, mark + 4) : name)).string(),
+            hasColumn ? name.substr(mark + 5) : ""};
+}
+
+std::vector<std::string> traceFilesOf(const Json& sheet, const std::string& folder) {
+    std::vector<std::string> paths;
+    forEachCurveOfSheet(sheet, [&](std::string_view, const Json& value) {
+        if (namesTraceFile(value)) paths.push_back(placeOfTrace(value, folder).first);
+    });
+    return paths;
+}
+
 Status inlineTraceFiles(Json& sheet, const std::string& folder) {
     Status status = Done{};
     forEachCurveOfSheet(sheet, [&](std::string_view key, Json& value) {
         if (!status || !namesTraceFile(value)) return;
-        const std::string name = value.get<std::string>();
-        const std::size_t mark = lowerCase(name).find(".csv#");
-        const bool hasColumn = mark != std::string::npos;
-        const std::string path = (std::filesystem::path(folder) / (hasColumn ? name.substr(0, mark + 4) : name)).string();
-        Result<Json> steps = readTraceFile(path, hasColumn ? name.substr(mark + 5) : "", key == "electricity");
+        const auto [path, column] = placeOfTrace(value, folder);
+        Result<Json> steps = readTraceFile(path, column, key == "electricity");
         if (steps)
             value = std::move(*steps);
         else

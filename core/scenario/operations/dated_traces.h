@@ -14,6 +14,9 @@ Result<DayCurve> readDatedCurve(const Json& value, Result<double> (*readLevel)(c
 // Whether the value is "FILE.csv" or "FILE.csv#COLUMN".
 bool namesTraceFile(const Json& value);
 
+// The paths of the CSV files that the sheet names. They start at `folder`.
+std::vector<std::string> traceFilesOf(const Json& sheet, const std::string& folder);
+
 // Replaces each name of a CSV file in the sheet by an object of its dates and values. Paths start at `folder`.
 Status inlineTraceFiles(Json& sheet, const std::string& folder);
 

@@ -13,6 +13,7 @@
 #include "core/extension/core_feature.h"
 #include "core/import/importer.h"
 #include "core/io/archive/input_file.h"
+#include "core/scenario/operations/billing_file.h"
 #include "core/scenario/system_file.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/measured_model.h"
@@ -97,6 +98,8 @@ std::vector<NamedFile> namedFiles(const ScenarioFile& file) {
         if (namesKernelFile(key, value)) add(FileRole::kernel, value);
     if (file.billing.prices.namesFile()) add(FileRole::prices, file.billing.prices.name);
     if (file.billing.power.namesFile()) add(FileRole::power, file.billing.power.name);
+    for (const auto& [role, sheet] : {std::pair(FileRole::prices, &file.billing.prices), {FileRole::power, &file.billing.power}})
+        for (std::string& path : traceFilesOf(*sheet, file.baseFolder)) files.push_back({role, std::move(path)});
     if (!file.failures.log.empty()) add(FileRole::failures, file.failures.log);
     for (NamedFile& named : files)
         if (std::string holder = fileHolding(named.path); holder != named.path)

@@ -13,11 +13,13 @@
 #include "app/cli/common/output.h"
 #include "app/common/version.h"
 #include "core/io/text/shell_text.h"
+#include "core/results/measures/own_metric.h"
 #include "core/scenario/own_system.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/variation.h"
 #include "core/scenario/workload/job_sources.h"
 #include "core/scenario/workload/named_files.h"
+#include "core/schedule/python_files.h"
 #include "core/workloads/system_job.h"
 #include "sim/features/studies/farm/rank_dispatch.h"
 
@@ -42,12 +44,14 @@ public:
             useScheduler(file, scheduler);
             addVaried(std::move(file));
         }
+        for (const std::string& measure : subject.measures)
+            if (const std::optional<OwnMetric> own = OwnMetric::named(measure)) paths.insert(fileOfScript(own->spec.name));
         for (const NamedFile& named : filesReadBeside(subject.scenario))
             if (subject.scenario.job == nullptr) paths.insert(named.path);
         for (const NamedFile& named : namedFiles(base_)) paths.erase(named.path);
     }
 
-    std::set<std::string> paths;      // files named by the value of an axis or by a listed scheduler
+    std::set<std::string> paths;      // files named by the value of an axis, a listed scheduler or a metric
     std::vector<std::string> hashes;  // of the jobs' input files; an MPI trace has one per rank
 
 private:

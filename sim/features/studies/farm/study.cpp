@@ -8,6 +8,7 @@
 #include "core/base/hash.h"
 #include "core/base/stable_sort.h"
 #include "core/scenario/workload/named_files.h"
+#include "core/schedule/python_files.h"
 
 namespace loom {
 
@@ -29,6 +30,7 @@ void hashInputContent(const std::string& path, Hasher& hasher) {
     std::error_code failed;
     for (std::filesystem::directory_iterator each(path, failed), end; !failed && each != end; each.increment(failed))
         files.push_back(each->path());
+    for (const std::string& module : modulesImportedBy(path)) files.emplace_back(module);
     stableSort(files);
     for (const std::filesystem::path& file : files) hashFileContent(file, hasher);
 }

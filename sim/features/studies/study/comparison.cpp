@@ -160,8 +160,14 @@ double unfinishedTasksOf(const SweepRow& row) {
 void warnOfUnequalWork(const std::vector<ComparedRound>& rounds, const Caller& caller) {
     for (const ComparedRound& round : rounds) {
         std::vector<RankedEntrant> unfinished;
-        for (const SweepRow& row : round.result.rows)
+        for (const SweepRow& row : round.result.rows) {
             if (!row.makespans.empty()) unfinished.push_back({row.schedulers, unfinishedTasksOf(row)});
+            if (const std::size_t ranked = rankedValues(round.plan, row).size();
+                ranked < row.makespans.size() && rounds.size() > 1)
+                caller.warn(Message(
+                    "%1: under %2, %3 has no finite value in run %4, so the ranking leaves out this input from that run on",
+                    {round.input, row.schedulers, round.plan.rankBy, ranked + 1}));
+        }
         if (const Message said = unequalWorkSentence(RankMetric(round.plan.rankBy), unfinished); !said.empty())
             caller.warn(Message("%1: %2",
                                 {round.input, round.plan.repeat > 1 ? Message("%1 That is for the first seed.", {said}) : said}));

@@ -90,8 +90,10 @@ public:
           recorded_(recordedWaitsOf(*plan.base)) {
         // The run of a service lasts as long as its load, so a shorter one is no better.
         ranksByMakespan_ = plan.rankBy == "makespan" && !(plan.base->system && plan.base->system->system->runsContinuously);
+        someKeepsConstraints_ =
+            ranges::any_of(result.rows, [](const SweepRow& row) { return row.failure.empty() && keepsConstraints(row); });
         for (const SweepRow& row : result.rows) {
-            if (row.failure.empty()) best_ = std::min(best_, mean(row.makespans));
+            if (row.failure.empty() && isRanked(row)) best_ = std::min(best_, mean(row.makespans));
             usual_ = std::max(usual_, mean(row.makespans));
         }
         // A comparison's first sentence has the unit of the shortest makespan. So has the table, if that suits the longest.
@@ -128,6 +130,8 @@ public:
     }
 
 private:
+    static bool keepsConstraints(const SweepRow& row) { return ranges::count(constraintsMetBySeed(row), 0.0) == 0; }
+    [[nodiscard]] bool isRanked(const SweepRow& row) const { return !someKeepsConstraints_ || keepsConstraints(row); }
     static ReportCell cellIf(bool present, const ReportValue& value) { return present ? value : ReportCell::absent(); }
     // People see no figures of a point that never finished.
     static ReportCell ofFinished(const SweepRow& row, double value) {
@@ -158,7 +162,9 @@ private:
         const double makespan = mean(row.makespans), half = halfWidth95(row.makespans);
         cells.insert(cells.end(), {ended ? ReportCell(makespan, timeText(makespan)) : ReportCell(),
                                    ReportCell(half, row.makespans.size() > 1 ? secondsBeside(half, usual_) : kNoFigure),
-                                   ended && row.failure.empty() ? ReportCell(percentDifference(makespan, best_)) : Text("failed"),
+                                   !ended || !row.failure.empty() ? ReportCell(Text("failed"))
+                                   : isRanked(row)                ? ReportCell(percentDifference(makespan, best_))
+                                                                  : Text("does not count"),
                                    row.makespans.size(), ofFinished(row, metrics.speedup), ofFinished(row, metrics.efficiency),
                                    ofFinished(row, metrics.slr), ofFinished(row, metrics.utilisation), metrics.throughput,
                                    ofFinished(row, metrics.bytesMoved), metrics.tasks, metrics.attempts, metrics.failedAttempts});
@@ -268,6 +274,7 @@ private:
     double best_ = std::numeric_limits<double>::infinity();  // s, the shortest makespan
     double usual_ = 0;                                       // s; it gives the times their unit
     bool ranksByMakespan_ = true, showsMakespan_ = false, showsTasks_ = false, showsPrograms_ = false;
+    bool someKeepsConstraints_ = false;
 };
 
 }  // namespace

@@ -141,8 +141,12 @@ ReportSection contestSection(const Contest& contest) {
     if (contest.hasConstraints())
         section.line(
             Text("a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'"));
-    if (ranges::any_of(contest.cases(), [](const ContestCase& one) { return ranges::count(one.values, 0.0) > 0; }))
-        section.line(Text("a result is 0, so the percentages are of results that are raised by a hundredth of their range"));
+    if (ranges::any_of(contest.cases(), [](const ContestCase& one) {
+            return ranges::any_of(one.values, [](double value) { return value <= 0; });
+        }))
+        section.line(
+            Text("a result is 0 or less, so the percentages are of results that are raised until the least is a hundredth of "
+                 "their range"));
     if (const double apart = contest.criticalDifference(); std::isfinite(apart))
         section.paragraph(
             Message("mean ranks at least %1 apart differ significantly (Nemenyi test, 5 %)", {formatNumber(apart, 3)}));

@@ -282,8 +282,9 @@ Message excessPercent(double ratio, int digits) {
 
 Messages tournamentMethod() {
     return {Text("Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their results, "
-                 "with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight. If a result is 0, "
-                 "all are first raised by a hundredth of their range."),
+                 "with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight. If a result is 0 "
+                 "or less, "
+                 "all are first raised until the least is a hundredth of their range."),
             Text("A rank interval holds the places that the tests leave open. Two schedulers whose intervals overlap differ only "
                  "if one is significantly ahead of the other.")};
 }
