@@ -17,9 +17,11 @@ double meanLatencyByErlang(const ServicePlan& plan) {
     const std::vector<double> visits = job.visits();
     std::vector<double> latencies(job.tiers.size());
     for (std::size_t t = job.tiers.size(); t-- > 0;) {
-        double held = 0, variance = 0;
+        double held = 0, variance = 0, slowness = 0;  // the last is the mean of 1 / speed
+        for (std::uint32_t i = plan.firstOfTier[t]; i < plan.firstOfTier[t + 1]; ++i)
+            slowness += 1 / plan.instances[i].speed / plan.instancesOf(t);
         for (const ServiceStep& step : job.tiers[t].steps) {
-            double time = step.mean;
+            double time = step.mean * (step.computes ? slowness : 1);
             for (const std::uint32_t callee : step.callees) time = std::max(time, latencies[callee]);
             time += step.lag;
             held += time;

@@ -37,6 +37,14 @@ public:
         for (std::string_view line; lines.next(line);)
             if (++number; !line.empty() && !readLine(line) && skipped++ == 0) firstSkipped = number;
         if (log_.requests.empty()) return failure("has no requests");
+        // nginx logs "-" for the upstream of a request that it has answered itself, as with a file or from its cache.
+        if (const std::size_t own = upstreams_.empty() ? 0 : ranges::count(log_.requests, kNoUpstream, &LoggedRequest::instance);
+            own > 0) {
+            ranges::erase_if(log_.requests, [](const LoggedRequest& each) { return each.instance == kNoUpstream; });
+            warnings.push_back(
+                Message("%1 %plural{request names no upstream and is|requests name no upstream and are}1 left out", {own}));
+        }
+        for (LoggedRequest& each : log_.requests) each.instance = upstreams_.empty() ? 0 : each.instance;
         if (skipped > 0)
             warnings.push_back(Message("%1 %plural{line is|lines are}1 skipped, as no request can be read there (first: %2)",
                                        {skipped, firstSkipped}));
@@ -45,8 +53,17 @@ public:
     }
 
 private:
-    // $request_time is the first number with three decimals, and $msec is such a number of a date. Both are of the request's end.
-    // ingress-nginx has the same order.
+    static constexpr std::uint32_t kNoUpstream = UINT32_MAX;
+
+    // How surely a time with this label is $request_time. The short labels are those of nginx's guide "Configuring Logging".
+    static int rankOfLabel(std::string_view label) {
+        if (label.empty()) return 1;
+        const std::string name = lowerCase(std::string(label));
+        return name == "rt" || name.starts_with("req") ? 2 : name.starts_with('u') ? 0 : 1;
+    }
+
+    // $request_time is the number with three decimals that has its label, or else the first, and $msec is such a number of a
+    // date. Both are of the request's end. ingress-nginx has the same order.
     bool readLine(std::string_view line) {
         const std::size_t at = placeOfLocalTime(line);
         if (at == kAbsent) return false;
@@ -57,24 +74,29 @@ private:
         if (!second) return false;
         std::optional<double> seconds, end;
         std::string_view upstream;
+        int rank = -1;  // of the label of `seconds`
         splitWords(behindUserAgent(line.substr(at)), words_);
         for (std::string_view word : words_) {
+            const std::string_view label = word.substr(0, word.contains('=') ? word.find('=') : 0);
             word.remove_prefix(word.find('=') + 1);
             word = word.substr(0, word.find_last_not_of("\",") + 1);
             if (word.starts_with('"')) word.remove_prefix(1);
             const std::optional<double> number =
                 word.size() > 4 && word[word.size() - 4] == '.' ? finiteNumber(word) : std::nullopt;
             if (number >= 1e9) end = *second + *number - std::floor(number.value_or(0));
-            if (number >= 0 && number < 1e9 && !seconds) seconds = number;
+            if (number >= 0 && number < 1e9 && rankOfLabel(label) > rank)
+                std::tie(seconds, rank) = std::pair(number, rankOfLabel(label));
             if (const std::size_t colon = word.rfind(':');
-                colon != kAbsent && word.find('.') < colon && wholeNumber(word.substr(colon + 1)))
+                word.starts_with("unix:") ||
+                (colon != kAbsent && (word.find('.') < colon || word.starts_with('[')) && wholeNumber(word.substr(colon + 1))))
                 upstream = word;
         }
         if (log_.requests.empty()) log_.hasTimes = seconds.has_value();
         if (log_.hasTimes && !seconds) return false;
         log_.hasExactArrivals = log_.hasExactArrivals && end;
         if (!end) end = *second + spread_.uniform();
-        const std::size_t instance = upstream.empty() ? 0 : upstreams_.emplace(upstream, upstreams_.size()).first->second;
+        const std::size_t instance =
+            upstream.empty() ? kNoUpstream : upstreams_.emplace(upstream, upstreams_.size()).first->second;
         // $status follows the request. nginx logs 499 when the client has given up.
         const std::string_view status = line.substr(std::min(line.find("\" ", at + 29), line.size() - 2) + 2, 3);
         log_.requests.push_back({*end - seconds.value_or(0), seconds.value_or(0), static_cast<std::uint32_t>(instance),

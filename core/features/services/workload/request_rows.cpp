@@ -147,6 +147,9 @@ Status readRequestFile(ServiceJob& job, const JobSources& sources, Messages& war
         if (!(span > 0 && *job.rate > 0)) return failureAt("rate", "needs requests that arrive over some time");
         for (double& arrival : job.rows.arrivals) arrival *= static_cast<double>(job.rows.arrivals.size()) / span / *job.rate;
     }
+    if (job.duration > 1.1 * job.rows.arrivals.back() + 1)
+        warnings.push_back(Message("'duration' has no effect, because the file's requests end after %1",
+                                   {formatDuration(job.rows.arrivals.back())}));
     if (job.duration) std::erase_if(job.rows.arrivals, [&](double arrival) { return arrival > job.duration; });
     if (job.rows.arrivals.empty()) return failure("no request arrives in the chosen time");
     return job.rows.arrivals.back() > kMaxServiceSeconds
