@@ -13,6 +13,7 @@
 #include "app/frame/feature.h"
 #include "app/pages/start/example_cards.h"
 #include "app/session/document/examples.h"
+#include "app/session/engine/open_files.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/study/input_watch.h"
 #include "app/text/file_filters.h"
@@ -95,7 +96,7 @@ void FileOpener::openPlatformDialog() {
 }
 
 void FileOpener::showOpenFailure(const QString& path, const Error& error) {
-    if (QFileInfo(path).isDir() && !QDir(path).isEmpty() && error.file == path.toStdString())
+    if (mayBeFolderOfInputs(path, error))
         return (new CommandDialog(navigator_, path, messageText(error.message())))->open();
     if (navigator_.tab() == MainTab::start) return;  // the page says it
     if (studio_.document().empty()) navigator_.showView("start");

@@ -17,6 +17,7 @@
 #include "app/pages/start/door_pictures.h"
 #include "app/pages/start/recent_list.h"
 #include "app/pages/start/tile.h"
+#include "app/session/engine/open_files.h"
 #include "app/session/studio/recent_files.h"
 #include "app/session/studio/studio.h"
 #include "app/style/theme.h"
@@ -138,7 +139,7 @@ void OwnFiles::choose(bool isFolder, const QString& missing) {
 }
 
 void OwnFiles::showFailure(const QString& path, const Error& error) {
-    if (!isVisible()) return;
+    if (!isVisible() || mayBeFolderOfInputs(path, error)) return;  // a dialog says why, and asks for a command
     const QString name = QFileInfo(path).fileName(), faulty = QFileInfo(toQString(error.file)).fileName();
     QStringList where;
     if (!faulty.isEmpty() && faulty != name) where << faulty;

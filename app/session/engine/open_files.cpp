@@ -191,6 +191,10 @@ void openWorkloadsAsRunDoes() { opensAsRunDoes = true; }
 
 bool isOnnxFile(const QString& path) { return path.endsWith(".onnx", Qt::CaseInsensitive); }
 
+bool mayBeFolderOfInputs(const QString& path, const Error& error) {
+    return QFileInfo(path).isDir() && !QDir(path).isEmpty() && error.file == path.toStdString();
+}
+
 Result<OpenedFiles> openFiles(const QStringList& paths) {
     OpenedFiles opened;
     opened.began = QDateTime::currentDateTimeUtc();

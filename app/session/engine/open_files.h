@@ -44,6 +44,8 @@ PlatformSource assumedPlatform(const TaskGraph& tasks);
 void openWorkloadsAsRunDoes();
 
 bool isOnnxFile(const QString& path);
+// Whether the path, which could not be opened, is a folder of files on which a command could run.
+bool mayBeFolderOfInputs(const QString& path, const Error& error);
 
 // Any thread; at least one path. A model is opened with a folder of images, and perhaps a file of labels.
 // The first file that is no platform is opened; a platform beside it is taken when it is a

@@ -18,7 +18,7 @@ QString NodeText::describe(const ViewState& state, NodeId node) {
     if (info.cores == 0)
         lines << (node == platform.storage() ? tr("stores the workflow's inputs") : tr("takes no tasks"));
     else
-        lines << tr("%L1 cores of %2")
+        lines << (info.cores == 1 ? tr("%L1 core of %2") : tr("%L1 cores of %2"))
                      .arg(info.cores)
                      .arg(quantityText(info.speed * now.speedFactor, Dimension::speed));
     if (!now.up)

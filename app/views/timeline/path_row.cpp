@@ -16,8 +16,15 @@ PathRow::PathRow(const ScheduleIndex& index, std::shared_ptr<const LimitingPath>
     outline.rows.push_back({.name = tr("critical path"), .isNote = true, .isHead = true});
 }
 
-QString PathRow::waitText(std::size_t wait) {
-    return std::array{tr("cannot start yet"), tr("waiting for a core"), tr("waiting for data")}.at(wait);
+QString PathRow::waitText(std::size_t wait, bool isAfterLoss) {
+    return std::array{isAfterLoss ? tr("delayed by a failure") : tr("cannot start yet"), tr("waiting for a core"),
+                      tr("waiting for data")}
+        .at(wait);
+}
+
+QString PathRow::waitTextOf(const TimeBar& bar) const {
+    const ChainStep& step = path_->chain[bar.id];
+    return waitText(bar.look - kPathWaitLooks, step.cause == ChainCause::retry || step.recovering > Time::zero());
 }
 
 // A task may wait for a core before and after its data arrives. At most one step is added for each pixel.
@@ -52,19 +59,19 @@ void PathRow::addLegend(const std::vector<BarLook>& looks, std::vector<TimeLegen
     const std::array<double, kWaits> seconds{total.beforeRelease + total.failures, total.waitingForCore, total.waitingForData};
     for (std::size_t wait = 0; wait < kWaits; ++wait)
         if (seconds[wait] > kLeastShare * path_->chain.back().end.seconds())
-            entries.push_back({waitText(wait), looks[kPathWaitLooks + wait]});
+            entries.push_back({waitText(wait, total.failures > total.beforeRelease), looks[kPathWaitLooks + wait]});
 }
 
 QStringList PathRow::namesOf(const TimeBar& bar) const {
     if (!isWait(bar)) return index_.labelsOf(path_->chain[bar.id].task);
     const QString length = briefSeconds((bar.end - bar.begin).seconds());
-    return {labelled(waitText(bar.look - kPathWaitLooks), length), tr("waits %1").arg(length)};
+    return {labelled(waitTextOf(bar), length), tr("waits %1").arg(length)};
 }
 
 QString PathRow::describe(const TimeBar& bar) const {
     const QString length = briefSeconds((bar.end - bar.begin).seconds());
     return QStringList{index_.nameOf(toQString(index_.scenario().graph->name(path_->chain[bar.id].task))),
-                       labelled(isWait(bar) ? waitText(bar.look - kPathWaitLooks) : tr("runs"), length),
+                       labelled(isWait(bar) ? waitTextOf(bar) : tr("runs"), length),
                        tr("%1 to %2").arg(momentText(bar.begin), momentText(bar.end))}
         .join(u'\n');
 }

@@ -111,6 +111,15 @@ private:
         const bool isOneCrash = outage != outages.end() && ranges::all_of(worse_.lost, [&](const Bar& bar) {
                                     return bar.node == longest.node && bar.begin <= outage->begin;
                                 });
+        // Where both runs lose as much work, they differ in how soon it is done again.
+        if (const ScheduledTask* other = otherRunOf(longest.task), &own = worse_.tasks[longest.task.index()];
+            lost <= 0 && isOneCrash && other != nullptr && other->start < own.start &&
+            better_.repeated.contains(worse_.counterpart(longest.task)))
+            return {all,
+                    {Kind::lostWork,
+                     Message("after %2 fails, %1 starts again at %3", {worse_.nameOf(longest.task), nameOf(longest.node),
+                                                                       insteadOf(own.start.seconds(), other->start.seconds())}),
+                     own.node, longest.end, own.start, longest.task}};
         const Message clause =
             isOneCrash ? Message("%1 %plural{runs|run}2 again, because %3 fails at %4",
                                  {tasks, worse_.repeated.size(), nameOf(longest.node), formatDuration(outage->begin.seconds())})
@@ -199,7 +208,9 @@ private:
                           {nameOf(node), isFastest, formatDuration(idle.seconds()), idle.followsRepair})
                 : Message("tasks wait %3 for a core, while %select{|the fast node }2%1 stays idle",
                           {nameOf(node), isFastest, formatDuration(queued)});
-        return {Kind::idleNode, clause, node, idle.begin, idle.end};
+        const auto firstWait = ranges::upper_bound(worse_.queued, idle.begin, {}, &Stretch::end);
+        const bool marksAll = idle.followsRepair || queued > 0.95 * idle.seconds() || queued == 0;
+        return {Kind::idleNode, clause, node, marksAll ? idle.begin : std::max(idle.begin, firstWait->begin), idle.end};
     }
 
     // Using a slow node costs no capacity, so only the time beyond what its speed explains counts for that.
@@ -212,9 +223,15 @@ private:
         for (const ChainStep& step : worse_.path) isOnPath[step.task.index()] = true;
         // A node that works no more than in the better run has only exchanged tasks, which delays just those that others need.
         // On other nodes, the last tasks that make up the gap count; other nodes have made up for the earlier ones.
+        // Nor does a task count if an equal one takes as long on the better run's chain, and ends no sooner.
+        const auto hasTwin = [&](const ChainStep& step) {
+            const auto twin = ranges::lower_bound(better_.chain, step.end, {}, &ChainStep::end);
+            return twin != better_.chain.end() && twin->end - twin->begin >= step.end - step.begin &&
+                   better_.graph.work(twin->task) == worse_.graph.work(step.task);
+        };
         const auto counts = [&](const ChainStep& step) {
             const NodeId other = worse_.counterpart(step.node);
-            return step.end == worse_.tasks[step.task.index()].finish &&
+            return step.end == worse_.tasks[step.task.index()].finish && !hasTwin(step) &&
                    (isOnPath[step.task.index()] || !other.valid() ||
                     (ofChain < gap() && worse_.nodes[step.node.index()].busy > better_.nodes[other.index()].busy));
         };
@@ -298,12 +315,17 @@ private:
         const double excess = (worse_.split[PathPart::moving] - better_.split[PathPart::moving]).seconds();
         if (!(excess > 0)) return {};
         const Platform& platform = worse_.platform;
-        // A wait that also delays the end of the better run is no difference.
+        // A wait that also delays the end of the better run, or for which a node idles there too, is no difference.
         std::map<TaskId, Time> shared;
         for (const ChainStep& step : better_.chain) shared[step.task] += step.moving;
         const auto longerBy = [&](const ChainStep& step) {
-            const auto other = shared.find(worse_.counterpart(step.task));
-            return other != shared.end() ? step.moving - std::min(step.moving, other->second) : step.moving;
+            const auto onChain = shared.find(worse_.counterpart(step.task));
+            const ScheduledTask* other = otherRunOf(step.task);
+            Time there = onChain != shared.end() ? onChain->second : Time::zero();
+            if (onChain == shared.end() && other != nullptr && other->start == other->fetchEnd)
+                there =
+                    Time::fromSeconds(overlapOf(better_.nodes[other->node.index()].idle, {other->fetchBegin, other->fetchEnd}));
+            return step.moving - std::min(step.moving, there);
         };
         const ChainStep& longest = *std::ranges::max_element(worse_.chain, {}, longerBy);
         const LinkId link = bottleneckOf(longest);

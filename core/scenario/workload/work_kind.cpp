@@ -17,13 +17,18 @@ bool hasUnequalReleases(const TaskGraph& graph) {
     return statesReleases(graph) && ranges::any_of(releases, [&](double release) { return release != releases.front(); });
 }
 
+// The number of tasks that no other one needs.
+std::size_t endsOf(const TaskGraph& graph) {
+    std::size_t ends = 0;
+    for (std::size_t task = 0; task < graph.taskCount(); ++task) ends += graph.successors(TaskId(task)).empty() ? 1 : 0;
+    return ends;
+}
+
 bool hasMostlyDeadlines(const TaskGraph& graph) {
-    std::size_t ends = 0, deadlines = 0;
-    for (std::size_t task = 0; graph.hasDeadlines() && task < graph.taskCount(); ++task) {
-        ends += graph.successors(TaskId(task)).empty() ? 1 : 0;
+    std::size_t deadlines = 0;
+    for (std::size_t task = 0; graph.hasDeadlines() && task < graph.taskCount(); ++task)
         deadlines += graph.deadline(TaskId(task)) > 0 ? 1 : 0;
-    }
-    return deadlines > 1 && 2 * deadlines >= ends;
+    return deadlines > 1 && 2 * deadlines >= endsOf(graph);
 }
 
 // A service's tail latency, missed deadlines, the slowdown or response time of arriving jobs, or else the makespan.
@@ -52,6 +57,7 @@ void classifyWork(Scenario& scenario) {
     // One run of a pipeline is a workflow, although its tasks name the pipeline as their user.
     if (graph.taskCount() > 0 && !scenario.report.isOfOneRun()) {
         work.arrives = hasUnequalReleases(graph);
+        work.hasOneEnd = work.arrives && graph.edgeCount() + 1 >= graph.taskCount() && endsOf(graph) == 1;
         work.hasOwners = graph.userCount() > 0 || graph.queueCount() > 0 || graph.estimate(TaskId(0)) > 0;
     }
     if (scenario.system != nullptr)

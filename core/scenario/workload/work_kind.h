@@ -19,14 +19,16 @@ enum class WorkKind : std::uint8_t {
 struct Work {
     WorkKind kind = WorkKind::graph;
     bool arrives = false;             // tasks or whole graphs come over time, and are not the steps of one recorded run
+    bool hasOneEnd = false;           // all tasks lead to one, so they are one job whenever they arrive
     bool hasOwners = false;           // the tasks are jobs with users, queues or requested times
     std::string metric = "makespan";  // the main metric, by which schedulers are ranked
     const char* requestTime = "";     // the metric for the tail of the requests' times; empty for other kinds
 
     // The makespan of a queue says little.
     [[nodiscard]] bool isQueue() const { return kind == WorkKind::jobs || kind == WorkKind::requests; }
+    [[nodiscard]] bool isTimedByResponses() const { return arrives && !hasOneEnd; }
     // The metric for the time that the work takes.
-    [[nodiscard]] const char* timeMetric() const { return arrives ? "meanResponse" : "makespan"; }
+    [[nodiscard]] const char* timeMetric() const { return isTimedByResponses() ? "meanResponse" : "makespan"; }
 };
 
 // Sets Scenario::work from the graph and the platform. A later step of a feature may declare the tasks to be requests.

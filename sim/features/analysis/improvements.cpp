@@ -117,9 +117,10 @@ Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
     stableSort(analysis.changes, [](const Improvement& a, const Improvement& b) { return a.time < b.time; });
     const auto isOfScheduler = [](const Improvement& change) { return change.settings.front().path == "scheduler"; };
     if (const auto best = ranges::find_if(analysis.changes, isOfScheduler); best != analysis.changes.end()) {
-        if (const RunPtr better = !analysis.run->scenario->work.arrives && best->time < (1 - kNotableGain) * analysis.own.time
-                                      ? variants.recordedRun(best->settings)
-                                      : nullptr) {
+        if (const RunPtr better =
+                !analysis.run->scenario->work.isTimedByResponses() && best->time < (1 - kNotableGain) * analysis.own.time
+                    ? variants.recordedRun(best->settings)
+                    : nullptr) {
             analysis.cause = causeOfGap(*analysis.run, *better, "makespan");
             const std::vector<StepTotal>& steps = analysis.isOfLoad() ? analysis.loadSteps : analysis.pathSteps;
             if (analysis.limit <= Bottleneck::load && !steps.empty() &&

@@ -105,8 +105,8 @@ void findLimit(RunAnalysis& analysis, const RunMeasures& measures) {
     analysis.pathSteps = timesBySteps(graph, onPath);
     analysis.loadSteps = timesBySteps(graph, all);
     for (StepTotal& step : analysis.loadSteps) step.longestSeconds /= exactJobCores(graph, step.longest);
-    analysis.limit =
-        analysis.run->scenario->work.arrives ? Bottleneck::arrivals : limitOf(analysis.path.total, measures.metrics());
+    analysis.limit = analysis.run->scenario->work.isTimedByResponses() ? Bottleneck::arrivals
+                                                                       : limitOf(analysis.path.total, measures.metrics());
     analysis.chainTime = analysis.path.total.beforeRelease + measures.metrics().criticalPathSeconds;
     constexpr std::uint32_t kLeastCoresToIdle = 4;
     if (analysis.limit <= Bottleneck::load && analysis.run->scenario->platform->totalCores() >= kLeastCoresToIdle)

@@ -96,7 +96,8 @@ ComparePage::ComparePage(Studio* studio)
     const auto say = [this] { showSentence(); };
     connect(gap_, &GapPanel::reasonChanged, &listener_, [this] {
         showSentence();
-        panes_->showCause(gap_->worse(), gap_->cause());
+        // The headline of a move names no cause, so a mark would have no text.
+        panes_->showCause(gap_->worse(), isOfMoves(*comparison_, gap_->better(), gap_->worse()) ? GapCause() : gap_->cause());
         graph_->suggest(gap_->worse());
     });
     connect(ranking_, &RankingPanel::ranked, &listener_, say);
