@@ -3602,6 +3602,10 @@
         <source>waits %1</source>
         <translation>等待 %1</translation>
     </message>
+    <message>
+        <source>delayed by a failure</source>
+        <translation>因故障而推迟</translation>
+    </message>
 </context>
 <context>
     <name>PeopleTimeline</name>
@@ -14113,6 +14117,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>no core busy</source>
         <translation>没有忙碌的核心</translation>
+    </message>
+    <message>
+        <source>%L1 core of %2</source>
+        <translation>%L1 个核心，%2</translation>
     </message>
 </context>
 <context>

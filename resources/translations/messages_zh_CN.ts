@@ -88,10 +88,10 @@
   <translation> 及以上</translation></message>
 <message><source> takes the program %1 s, more than %2</source>
   <translation>程序用时 %1 s，超过了 %2</translation></message>
-<message><source> the goals are met in %1 of %2.</source>
-  <translation>，就能在 %1 的 %2 中满足目标。</translation></message>
 <message><source> the goals are met.</source>
   <translation>，就能满足目标。</translation></message>
+<message><source> the goals were met in %1 of %2 trial %3.</source>
+  <translation>，在试验的 %2 个 %3 中，有 %1 个达到目标。</translation></message>
 <message><source> times %1</source>
   <translation>，每次乘以 %1</translation></message>
 <message><source> to %1</source>
@@ -526,6 +526,8 @@
   <translation>%1 个副本（每个 %2）</translation></message>
 <message><source>%1 %plural{request is|requests are}1 rounded to whole slots, of which a core has %2 and a GPU %3</source>
   <translation>%1 个资源申请已按槽位取整；每个核心有 %2 个槽位，每个 GPU 有 %3 个</translation></message>
+<message><source>%1 %plural{request names no upstream and is|requests name no upstream and are}1 left out</source>
+  <translation>%1 个请求没有注明上游，已略去</translation></message>
 <message><source>%1 %plural{request that failed or has no tokens is|requests that failed or have no tokens are}1 left out</source>
   <translation>已略去 %1 个失败或没有词元的请求</translation></message>
 <message><source>%1 %plural{request waits|requests wait}1</source>
@@ -684,6 +686,8 @@
   <translation>%1 个测试没有可读的时间，按 0 s 计</translation></message>
 <message><source>%1 %plural{test is in several reports and counts|tests are in several reports and count}1 once</source>
   <translation>%1 个测试出现在多份报告中，只计一次</translation></message>
+<message><source>%1 %plural{test of the report is not listed and is|tests of the report are not listed and are}1 left out</source>
+  <translation>报告中有 %1 个测试不在列表中，已略去</translation></message>
 <message><source>%1 %plural{trains|train}9 %2 weights %3 in %4 (%5 to %6), for %7%8.</source>
   <translation>%1 训练该模型（权重数 %2，%3），用时 %4（%5 至 %6），费用 %7%8。</translation></message>
 <message><source>%1 %plural{use names a program, which moves|uses name programs, which move}1 no data</source>
@@ -1266,6 +1270,8 @@
   <translation>%1 行按合计行处理，不算任务（第一个：%2）</translation></message>
 <message><source>%1 listed %plural{file is not in the report and takes|files are not in the report and take}1 its median time</source>
   <translation>列出的 %1 个文件不在报告中，按报告的中位时间计</translation></message>
+<message><source>%1 listed %plural{test is not in the report and takes|tests are not in the report and take}1 the median time of the same file</source>
+  <translation>列表中有 %1 个测试不在报告中，取同一文件的时间中位数</translation></message>
 <message><source>%1 loses %2 %select{on the critical path|on the average core|in %4}3: %5.</source>
   <translation>%1 %select{在关键路径上|在平均每个核心上|的 %4 }3落后 %2：%5。</translation></message>
 <message><source>%1 lost</source>
@@ -1544,6 +1550,8 @@
   <translation>%1 个状态</translation></message>
 <message><source>%1 states neither speeds nor the network: cores of 1 Gflop/s on a star of 10 Gbps and 50 us stand in</source>
   <translation>%1 没有给出速度和网络：按 1 Gflop/s 的核和 10 Gbps、50 us 的星形网络计</translation></message>
+<message><source>%1 states no time of the whole run, so its time is that of its replay.</source>
+  <translation>%1 没有给出整次运行的时间，因此取其回放的时间。</translation></message>
 <message><source>%1 steps of %2 flows each are too many to simulate; %select{only synchronous steps repeat, so take fewer `steps` or `shards`, or buckets=single|lower `simulate`}3</source>
   <translation>%1 个训练步、每步 %2 个流，数量太多，无法仿真；%select{只有同步的训练步才会重复，所以请减少 `steps` 或 `shards`，或使用 buckets=single|请减小 `simulate`}3</translation></message>
 <message><source>%1 still %plural{waits|wait}2 for a message or a timeout.</source>
@@ -1592,8 +1600,8 @@
   <translation>时间没有推进，却设置了 %1 个定时器</translation></message>
 <message><source>%1 times</source>
   <translation>%1 次</translation></message>
-<message><source>%1 times the cores made the recorded run %2 times as fast: tasks %select{hardly |}3slow each other.</source>
-  <translation>核心数为 %1 倍时，记录的运行速度为 %2 倍：任务%select{几乎不会|会}3互相拖慢。</translation></message>
+<message><source>%1 times the cores made the recorded run %2 times as fast%select{| on average}4: tasks %select{hardly |}3slow each other.</source>
+  <translation>核心数为 %1 倍时，记录的运行速度%select{|平均}4为 %2 倍：任务%select{几乎不会|会}3互相拖慢。</translation></message>
 <message><source>%1 to %2</source>
   <translation>%1 到 %2</translation></message>
 <message><source>%1 to %2</source><comment>range of times</comment>
@@ -1930,6 +1938,8 @@
   <translation>%1：超步太多</translation></message>
 <message><source>%1: this declares nothing; write the table after 'program' without '='</source>
   <translation>%1：这样写不会声明任何内容；请去掉“program”和表之间的“=”</translation></message>
+<message><source>%1: under %2, %3 has no finite value in run %4, so the ranking leaves out this input from that run on</source>
+  <translation>%1：在 %2 下，%3 在第 %4 次运行中没有有限的值，因此从该次运行起排名不计此输入</translation></message>
 <message><source>%1: unexpected text after its %2 parents</source>
   <translation>%1：它的 %2 个前驱后面有多余的文本</translation></message>
 <message><source>%1: without tasks, all schedulers give the same run; sweep a parameter instead</source>
@@ -2262,8 +2272,8 @@
   <translation>%select{使用 %2 个节点|带宽提高到十倍|没有故障|速度加倍|取消对用户和队列的限额|取消自动扩缩器的最大节点数}1</translation></message>
 <message><source>%select{workers|nodes|cores}1</source>
   <translation>%select{工作节点|节点|核}1</translation></message>
-<message><source>%select{|Tests that were added to a split file since the report are in no list. }2Run each list with: %1</source>
-  <translation>%select{|报告生成后添加到被拆分文件中的测试不在任何列表中。}2用此命令运行每个列表：%1</translation></message>
+<message><source>%select{|The lists lack tests that a split file has gained since the report, and name those that it has lost. }2Run each list with: %1</source>
+  <translation>%select{|这些列表缺少被拆分文件在报告生成后新增的测试，并包含其已删除的测试。}2用此命令运行每个列表：%1</translation></message>
 <message><source>%select{|about }2month %1</source>
   <translation>%select{|约}2第 %1 个月</translation></message>
 <message><source>%select{|starts|traffic|storage|requests|electricity|paid by the system}1</source>
@@ -2796,8 +2806,8 @@
   <translation>'%1' 不是星期几的名称；请写 Mon、Tue、Wed、Thu、Fri、Sat 或 Sun</translation></message>
 <message><source>'%1' is not a finite number</source>
   <translation>'%1' 不是有限的数</translation></message>
-<message><source>'%1' is not a growth from 0 to 400 %, such as '10 % a year' or '2 % a month'</source>
-  <translation>“%1”不是 0 到 400% 之间的增长率，例如“每年 10%”或“每月 2%”</translation></message>
+<message><source>'%1' is not a growth of 0 to 400 % by the year or the month, such as '10 % a year' or '2 % a month'</source>
+  <translation>“%1”不是按年或按月计的 0 到 400% 之间的增长率，例如“每年 10%”或“每月 2%”</translation></message>
 <message><source>'%1' is not a kind of fault; the kinds are %2</source>
   <translation>“%1”不是故障类别；可用的类别有 %2</translation></message>
 <message><source>'%1' is not a name in this function</source>
@@ -2956,6 +2966,8 @@
   <translation>'digraph'</translation></message>
 <message><source>'disks' puts the inputs on every node's disk; they can be there or in the store</source>
   <translation>'disks' 会把输入放到每个节点的磁盘上；输入要么放在那里，要么放在存储中</translation></message>
+<message><source>'duration' has no effect, because the file's requests end after %1</source>
+  <translation>“duration”不起作用，因为文件中的请求在 %1 后就结束了</translation></message>
 <message><source>'equal' is written ==</source>
   <translation>“等于”应写成 ==</translation></message>
 <message><source>'fail over', or 'stop' to end the run</source>
@@ -4160,8 +4172,8 @@
   <translation>每台计算机的答案都不一样：请用 Clusterloom 实测。</translation></message>
 <message><source>Every job starts at the same time as before.</source>
   <translation>每个作业的开始时间都与之前相同。</translation></message>
-<message><source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their results, with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight. If a result is 0, all are first raised by a hundredth of their range.</source>
-  <translation>调度器两两比较：对结果的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。若有结果为 0，则先给所有结果加上极差的百分之一。</translation></message>
+<message><source>Every two schedulers are compared by a paired t-test over the seeds, on the mean logarithm of their results, with Holm's correction at 5 %. The ranks hold for the chosen cases, each with equal weight. If a result is 0 or less, all are first raised until the least is a hundredth of their range.</source>
+  <translation>调度器两两比较：对结果的对数均值按种子做配对 t 检验，并在 5% 水平上做 Holm 校正。名次只适用于所选算例，各算例权重相同。若有结果不大于 0，则先把所有结果平移到最小值等于极差的百分之一。</translation></message>
 <message><source>Exercise</source>
   <translation>习题</translation></message>
 <message><source>Expect %1 or more.</source>
@@ -4174,6 +4186,8 @@
   <translation>预计为 %1，%select{目标留有余量|因此可能达不到目标|因此可能收效甚微}2%3。</translation></message>
 <message><source>Expect the %1 to be %2%3%4.</source>
   <translation>预计 %1 为 %2%3%4。</translation></message>
+<message><source>Failed nodes are never repaired, so the load must fit those that are left after a month.</source>
+  <translation>故障节点永不修复，因此一个月后剩下的节点必须能承担负载。</translation></message>
 <message><source>Failure detector</source>
   <translation>故障检测器</translation></message>
 <message><source>Failures</source>
@@ -4292,6 +4306,8 @@
   <translation>如果%select{|在规划期末}2损失一个节点，最多有 %1 个 Pod 放不下%hint{；--fail 'a node crashes at 1 s' 可按此规划}。</translation></message>
 <message><source>If all costs of '%1' are %2 % higher, the option '%3' is cheaper.</source>
   <translation>如果“%1”的各项成本都高出 %2%，方案“%3”就更便宜。</translation></message>
+<message><source>If it is that much longer, it takes %1 instances to keep up at all.</source>
+  <translation>若平均时间真的长这么多，至少需要 %1 个实例才能跟上负载。</translation></message>
 <message><source>If you %1:</source>
   <translation>如果 %1：</translation></message>
 <message><source>In %select{a typical|that}2 run, %1.</source>
@@ -4340,6 +4356,8 @@
   <translation>它预留了 %2，在 %1 开始；再早就会耽误别的作业。</translation></message>
 <message><source>It has no reservation yet: only %1 jobs get one.</source>
   <translation>它还没有预留：只有 %1 个作业能得到预留。</translation></message>
+<message><source>It includes the tasks that held those cores. Through dependencies alone, it has %1 of work and %2 of waiting for a core.</source>
+  <translation>其中包括占用这些核心的任务。只沿依赖关系计算时，它有 %1 在工作，%2 在等待核心。</translation></message>
 <message><source>It is assumed that %select{less|more}2 of %1 is better. A protocol states that with the key 'better' of its metric.</source>
   <translation>假定 %1 %select{越小|越大}2越好。协议可用其指标的键“better”来说明。</translation></message>
 <message><source>It is assumed that %select{less|more}2 of %1 is better; %1[better=%select{more|less}2] reverses that.</source>
@@ -4472,7 +4490,7 @@
   <translation>它在 %1 时得出的结果有误：它是由 %2 的错误结果算出来的。</translation></message>
 <message><source>Its scheduler may give it %1 to %2 parts; the estimates are for all of them.</source>
   <translation>调度器可以给它 %1 到 %2 份；估计值按最多的份数计算。</translation></message>
-<message><source>Its tasks waited %1 times for a busy core and %2 times for an input.</source>
+<message><source>Its tasks waited %1 %plural{time|times}1 for a busy core and %2 %plural{time|times}2 for an input.</source>
   <translation>链上的任务有 %1 次在等待忙碌的核心，%2 次在等待输入。</translation></message>
 <message><source>Its whole range meets the goal.</source>
   <translation>整个范围都达到目标。</translation></message>
@@ -4966,6 +4984,8 @@
   <translation>单个回答的正确率是 %1，不高于随便猜的 %2，所以多问没有用，低于它时还会更差。需要水平更高的标注员。</translation></message>
 <message><source>One block by itself, as providers quote it</source>
   <translation>单个数据块（服务商公布的口径）</translation></message>
+<message><source>One of the first inputs took %1, but far less when it ran again, so that counts as the program's start. If a cache made it faster, the prediction is too low.</source>
+  <translation>最初的输入中有一个用了 %1，再次运行时却快得多，因此这部分算作程序的启动时间。如果是缓存使它变快，预测就会偏低。</translation></message>
 <message><source>One processor runs these jobs round robin, with a time slice of %1 s. A new job, and one whose slice is over, joins the end of the queue. Switching takes no time.</source>
   <translation>一个处理器按时间片轮转运行这些作业，时间片为 %1 s。新到的作业和用完时间片的作业都排到队尾。切换不花时间。</translation></message>
 <message><source>One reason is that %1.</source>
@@ -5294,6 +5314,8 @@
   <translation>每个任务运行三个副本，要求两个结果一致</translation></message>
 <message><source>Run two replicas of every task</source>
   <translation>每个任务运行两个副本</translation></message>
+<message><source>Runs on the same workers took %1 and %2, so task times are scaled to their mean.</source>
+  <translation>工作者相同的运行分别用了 %1 和 %2，因此任务时间按它们的均值缩放。</translation></message>
 <message><source>Runs were not affordable for every assumption%hint{; --runs buys more}.</source>
   <translation>受计算量所限，未能检验每一项假设%hint{；可用 --runs 增加运行次数}。</translation></message>
 <message><source>Runtimes that a percentile needs</source>
@@ -5438,6 +5460,8 @@
   <translation>%1 变慢</translation></message>
 <message><source>So far: </source>
   <translation>目前：</translation></message>
+<message><source>So few inputs cannot keep %1 workers busy, so all figures are for %2.</source>
+  <translation>输入太少，无法让 %1 个工作者都忙碌，因此所有数字都对应 %2 个。</translation></message>
 <message><source>Solution</source>
   <translation>解答</translation></message>
 <message><source>Solutions</source>
@@ -5800,6 +5824,8 @@
   <translation>%task 的拉取失败被忽略：它属于阶段的尝试 %1，而尝试 %2 已经提交。</translation></message>
 <message><source>The fetch of %node from %other has broken: it asks other holders, and this one again in %1.</source>
   <translation>%node 从 %other 的拉取中断：改问其他持有者，%1 后再问它。</translation></message>
+<message><source>The figures are for a time in which %1 of the nodes '%2' %plural{is|are}1 reclaimed.</source>
+  <translation>这些数字对应有 %1 个“%2”节点被回收的时段。</translation></message>
 <message><source>The figures are long-run values of an M/M/c queue. Single %3 vary: on %5, %1 of %2 met the %plural{goal|goals}4.</source>
   <translation>这些数值是 M/M/c 队列的长期值。单个 %3 会有波动：使用 %5 时，%2 个中有 %1 个达到目标。</translation></message>
 <message><source>The figures are the long-run values of an M/M/c queue; single runs vary.</source>
@@ -5944,6 +5970,8 @@
   <translation>%1 最大的损失是：%2（%3）。</translation></message>
 <message><source>The largest loss: %1 (%2).</source>
   <translation>最大的损耗是 %1，占 %2。</translation></message>
+<message><source>The largest pods are placed first; leaving out some of these instead may leave fewer pods over.</source>
+  <translation>最大的 Pod 最先放置；改为舍弃其中几个，剩下的 Pod 可能更少。</translation></message>
 <message><source>The largest term: %1 (%2 of the time).</source>
   <translation>最大的一项是 %1，占 %2 的时间。</translation></message>
 <message><source>The laws of speed-up</source>
@@ -6168,6 +6196,8 @@
   <translation>%node 的拉取在等待：%other 正在发送 %1，一次最多发送 %2。</translation></message>
 <message><source>The racks differ in size; the formulas take their mean.</source>
   <translation>各机架大小不同，公式取其平均值。</translation></message>
+<message><source>The range leaves that out.</source>
+  <translation>该范围未计入这一误差。</translation></message>
 <message><source>The ranks have handed over their state and go on.</source>
   <translation>各进程已交出状态，继续运行。</translation></message>
 <message><source>The ranks start again in %1, and read the checkpoint in %2.</source>
@@ -6444,6 +6474,8 @@
   <translation>%1 的计算量增加最多，从 %2 增至 %3%select{（核心时间）|}4。</translation></message>
 <message><source>The worker is a rank of </source>
   <translation>工作进程是 MPI 进程，所用的库为 </translation></message>
+<message><source>The workload '%1' is only submitted after %2.</source>
+  <translation>工作负载“%1”在 %2 后才提交。</translation></message>
 <message><source>The workload names no items, so every task classifies one image.</source>
   <translation>工作负载没有写明条目，所以每个任务识别一张图像。</translation></message>
 <message><source>The workload takes only the first %1 of them%hint{; --set workload.images=%2 takes all}.</source>
@@ -7520,8 +7552,8 @@
   <translation>预留节点无论发生什么都要付费</translation></message>
 <message><source>a result has no 'unique_id'; dbt wrote such files before version 0.19</source>
   <translation>有一条结果缺少“unique_id”；0.19 版之前的 dbt 会写出这样的文件</translation></message>
-<message><source>a result is 0, so the percentages are of results that are raised by a hundredth of their range</source>
-  <translation>有结果为 0，因此百分比按加上极差百分之一后的结果计算</translation></message>
+<message><source>a result is 0 or less, so the percentages are of results that are raised until the least is a hundredth of their range</source>
+  <translation>有结果不大于 0，因此百分比按平移后的结果计算，平移后最小值等于极差的百分之一</translation></message>
 <message><source>a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'</source>
   <translation>超出截止时间或预算的结果排在所有满足它们的结果之后，在与最优的比较中也不算改善</translation></message>
 <message><source>a rising rate can be read only from a result that has 'start_times'</source>
@@ -7966,6 +7998,8 @@
   <translation>%1 个月后负载将是现在的 %2 倍；请缩短规划期</translation></message>
 <message><source>after %1 times their expected duration</source>
   <translation>用时达到预期的 %1 倍后</translation></message>
+<message><source>after %2 fails, %1 starts again at %3</source>
+  <translation>%2 故障后，%1 重新开始的时刻为 %3</translation></message>
 <message><source>after %plural{|%1 times }1percentile %2 of the measured durations</source>
   <translation>用时达到实测用时第 %2 百分位数的 %1 倍后</translation></message>
 <message><source>after a failure, in the order of the plan: the live node where it would finish first, behind what waits there</source>
@@ -9240,6 +9274,8 @@
   <translation>不适用于数据源，它的各实例共用一份无界日志</translation></message>
 <message><source>does not bear the loss</source>
   <translation>经不起这样的损失</translation></message>
+<message><source>does not count</source>
+  <translation>不计入</translation></message>
 <message><source>does not end</source><comment>verdict</comment>
   <translation>无法完成</translation></message>
 <message><source>does not have the size it should</source>
@@ -11672,6 +11708,8 @@
   <translation>需要以下之一：'watts'、空闲功率（'idle'）加 'peak'、'server'</translation></message>
 <message><source>needs one size, such as "%1[%2=24h]"</source>
   <translation>需要且只能给出一个尺度，如 "%1[%2=24h]"</translation></message>
+<message><source>needs other types than today's</source>
+  <translation>需要与现有节点不同的类型</translation></message>
 <message><source>needs recorded latencies; give a benchmark result with --benchmark</source>
   <translation>需要实测的延迟；请用 --benchmark 给出基准测试结果</translation></message>
 <message><source>needs requests that arrive over some time</source>
@@ -16138,8 +16176,8 @@
   <translation>工作负载不是记有作业运行时刻的日志</translation></message>
 <message><source>the workload is not a model with requests, such as 'llm'</source>
   <translation>工作负载不是“llm”这类带请求的模型</translation></message>
-<message><source>the workload is not read from a file, so nothing is missing in it</source>
-  <translation>工作负载不是从文件读取的，因此其中没有缺失的内容</translation></message>
+<message><source>the workload is not read from a file, so nothing is missing in it; a generator's load is one of its parameters</source>
+  <translation>工作负载不是从文件读取的，因此其中没有缺失的内容；生成器的负载是它的一个参数</translation></message>
 <message><source>the workload names item %1; at most 16 million are accepted</source>
   <translation>工作负载用到了条目 %1；最多接受 1600 万个条目</translation></message>
 <message><source>the workload of the scenario</source>

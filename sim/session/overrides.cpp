@@ -238,7 +238,8 @@ Status applyAssumptions(const std::vector<std::string>& words, ScenarioFile& fil
         if (auto* reference = std::get_if<FileReference>(&source)) references.push_back(reference);
     });
     if (references.empty())
-        return caller.blame("assume", Message("the workload is not read from a file, so nothing is missing in it"));
+        return caller.blame("assume", Message("the workload is not read from a file, so nothing is missing in it; a generator's "
+                                              "load is one of its parameters"));
     for (FileReference* reference : references)
         for (const std::string& word : words)
             if (const Status read = readAssumption(word, reference->assume); !read)

@@ -69,6 +69,9 @@ public:
                                        Message("If a node is lost%select{| at the horizon}2, up to %1 %plural{pod has|pods "
                                                "have}1 no place%hint{; --fail 'a node crashes at 1 s' plans for that}.",
                                                {stranded, terms_.growth.share > 0}));
+        if (!purchase.meetsGoals())
+            wording.gravest.push_back(
+                Message("The largest pods are placed first; leaving out some of these instead may leave fewer pods over."));
         if (!terms_.keepsToday && terms_.today > 0)
             wording.frame.risks.push_back(
                 Message("Rented nodes take the place of today's%hint{; --today keep adds them instead}."));
@@ -105,12 +108,8 @@ private:
                     .strain = HUGE_VAL,
                     .cause = Message("more than %1 pods", {kMaxPackedPods})};
         PodSnapshot grown = snapshotAt(mix, demand);
-        for (std::size_t i = 0; i < mix.size(); ++i)
-            if (const Offer& offer = terms_.offers[i]; offer.isSpot && reclaims) {
-                const double away =
-                    SpotReclaims().back.seconds() / (offer.reclaimEvery > 0 ? offer.reclaimEvery : kAssumedReclaimTime);
-                grown.problem.mostAdded[types_[i]] -= static_cast<std::uint32_t>(std::ceil(std::min(1.0, 3 * away) * mix[i]));
-            }
+        for (std::size_t i = 0; i < mix.size() && reclaims; ++i)
+            if (terms_.offers[i].isSpot) grown.problem.mostAdded[types_[i]] -= terms_.offers[i].reclaimedOf(mix[i]);
         const auto left = static_cast<double>(podsLeftOver(grown.problem, question_, progress_) + grown.unfit);
         return {left == 0, left == 0, left == 0, {left, left, left}, left};
     }

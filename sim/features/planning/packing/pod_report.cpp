@@ -179,6 +179,9 @@ private:
             const std::size_t own = isPacked(nodes) ? podsLeftOver(fewer, question_, Progress()) : rest;
             left.push_back(std::min(own + snapshot_.unfit, nodes > 0 ? left.back() : SIZE_MAX));
         }
+        // As many nodes of other types may hold more than today's.
+        if (today_ > 0 && today_ < required_ && isPacked(today_))
+            left[today_] = podsLeftOver(withAddedTypes(problem_, {}, {}, true), question_, Progress()) + snapshot_.unfit;
         return left;
     }
 
@@ -193,7 +196,9 @@ private:
                       : Message(),
                 isEnough(nodes) ? PlanVerdict::sure : PlanVerdict::misses,
                 nodes - fewestShown(),
-                pods == 0 && !isEnough(nodes) ? Message("does not bear the loss") : Message()};
+                pods > 0 || isEnough(nodes) ? Message()
+                : question_.hasLoss()       ? Message("does not bear the loss")
+                                            : Message("needs other types than today's")};
     }
 
     [[nodiscard]] PlanSummary summary(std::uint32_t chosen) const {

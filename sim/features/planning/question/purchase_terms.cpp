@@ -31,6 +31,11 @@ double assumedHorizon(const PurchaseTerms& terms, bool hasTotalBudget) {
 
 }  // namespace
 
+std::uint32_t Offer::reclaimedOf(std::uint32_t nodes) const {
+    const double away = SpotReclaims().back.seconds() / (reclaimEvery > 0 ? reclaimEvery : kAssumedReclaimTime);
+    return isSpot ? static_cast<std::uint32_t>(std::ceil(std::min(1.0, 3 * away) * nodes)) : 0;
+}
+
 double Offer::costOver(double months) const { return price * std::ceil(months / monthsOfLife() - 1e-6) + monthly * months; }
 
 Offer offerOf(std::string name, const InstanceType& size, const NodePrice* row) {
@@ -64,7 +69,8 @@ Result<Growth> parseGrowth(std::string_view typed) {
     if (share && *share >= 1 && !text.ends_with('%')) *share /= 100;
     if (text.starts_with('-')) return failure("a shrinking load needs the most nodes today, so plan without a growth");
     if (!share || *share < 0 || *share > kMaxShare)
-        return failure("'%1' is not a growth from 0 to 400 %, such as '10 % a year' or '2 % a month'", {typed.substr(0, 60)});
+        return failure("'%1' is not a growth of 0 to 400 % by the year or the month, such as '10 % a year' or '2 % a month'",
+                       {typed.substr(0, 60)});
     return Growth{*share, months > 0 ? months : kMonthsInYear};
 }
 

@@ -26,6 +26,8 @@ struct Offer {
 
     [[nodiscard]] bool isBought() const { return price > 0 && lifetime < kLongestLifetime; }
     [[nodiscard]] double monthsOfLife() const { return lifetime > 0 ? lifetime : kAssumedLifetime; }
+    // How many of so many spot nodes a plan must do without: three times the average number that is away, and at least one.
+    [[nodiscard]] std::uint32_t reclaimedOf(std::uint32_t nodes) const;
     // What is paid in the first months. It is bought again whenever its lifetime ends within them.
     [[nodiscard]] double costOver(double months) const;
 };

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <map>
 #include <span>
+#include <tuple>
 #include <utility>
 
 #include "core/base/ranges.h"
@@ -118,6 +119,11 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
                 return false;
         return cell.enough;
     };
+    const auto requestOf = [&](const std::vector<AddedNodes>& list) {
+        return RunRequest{
+            changedPoint(last, {{kClusterNodes, settingText(nodes + countOfNodes(list))}, {kClusterAdd, addedNodesText(list)}}),
+            0, 1};
+    };
     std::optional<PlanOutcome> present = runner.outcome({changedPoint(last, {{kClusterNodes, settingText(nodes)}}), 0, 1});
     for (std::size_t step = 0; step < kMaxAddingSteps && present && present->nodes > 0 && !isSafe(*present); ++step) {
         std::vector<std::vector<AddedNodes>> lists;
@@ -125,9 +131,7 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
         for (const AddedNodes& offer : offers) {
             std::vector<AddedNodes>& list = lists.emplace_back(added);
             addEvenly(offer, subject, list);
-            requests.push_back({changedPoint(last, {{kClusterNodes, settingText(nodes + countOfNodes(list))},
-                                                    {kClusterAdd, addedNodesText(list)}}),
-                                0, 1});
+            requests.push_back(requestOf(list));
         }
         const std::vector<PlanOutcome> tried = runner.outcomes(requests);
         const auto gain = [&](const PlanOutcome& cell) {
@@ -144,6 +148,16 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
         for (std::size_t i = offers.size(); i-- > 0 && subject.isLongLog();)
             if (gain(tried[i]) < kLeastGainOfLongLog * gain(*best)) offers.erase(offers.begin() + static_cast<std::ptrdiff_t>(i));
         present = *best;
+    }
+    // A step may have ended a wave with a node that later steps have made needless, so fewer nodes of one kind may do.
+    const bool mixesKinds = ranges::any_of(added, [&](const AddedNodes& each) { return each.like != added.front().like; });
+    for (std::size_t i = 0;
+         i < offers.size() && mixesKinds && !subject.isJobQueue && present && isSafe(*present) && countOfNodes(added) > 1; ++i) {
+        std::vector<AddedNodes> list;
+        addEvenly({offers[i].like, countOfNodes(added) - 1, offers[i].type}, subject, list);
+        const std::optional<PlanOutcome> tried = runner.outcome(requestOf(list));
+        if (tried && isSafe(*tried) && tried->nodes < present->nodes && costRate(*tried) <= costRate(*present))
+            std::tie(added, present) = std::pair(list, tried);
     }
     if (added.empty() || runner.stopped()) return std::nullopt;
     return Setting{kClusterAdd, addedNodesText(added)};

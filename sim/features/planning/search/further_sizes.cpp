@@ -4,13 +4,14 @@
 #include <cmath>
 
 #include "core/base/ranges.h"
+#include "core/model/platform/topologies.h"
 #include "sim/features/planning/subject/round_values.h"
 
 namespace loom {
 
 namespace {
 
-constexpr double kMaxGrowth = 64, kMaxGrownSize = 100'000;
+constexpr double kMaxGrowth = 64, kMaxGrownSize = kMostNodes - 1;  // a star's storage is one more node
 constexpr std::size_t kMaxFilledSizes = 48;
 
 class SizeChooser {
@@ -49,7 +50,7 @@ public:
         const bool gains = last.tooSmall || last.isOverloaded != before.isOverloaded || last.share() > before.share() ||
                            shortfallOf(question_, last) < 0.99 * shortfallOf(question_, before);
         if (last.fixed && !isTooSmall && subject_.roomyNodes <= sizes_.back()) fill(subject_.roomyNodes, subject_.roomyNodes);
-        if (sizes_.back() >= largest()) return more_;
+        if (sizes_.back() >= largest() || leastByBounds(last) > kMaxGrownSize) return more_;
         // Where the last nodes have gained nothing, only the size with room for all tasks is left to ask.
         if (const double least = leastByBounds(last); least > sizes_.back())
             add(std::min(least, largest()));

@@ -56,9 +56,7 @@ void findSteadyState(PlanOutcome& outcome, const PointRuns& pointRuns, const Pla
         }
         outcome.metAsSimulated += met ? 1 : 0;
     }
-    const Scenario& scenario = *question.subject->scenario;
-    outcome.isSteadyState =
-        isConstant && isCorrected && (outcome.runs > 1 ? isErlangQueue(scenario) : formulasDecide(scenario, question.goals));
+    outcome.isSteadyState = isConstant && isCorrected && outcome.runs > 1 && isErlangQueue(*question.subject->scenario);
 }
 
 }  // namespace

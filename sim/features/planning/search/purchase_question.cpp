@@ -185,22 +185,26 @@ PlanPoint pointOfMix(const PlanQuestion& question, const Mix& mix, double demand
     std::vector<AddedNodes> list;
     PlanPoint point = demand != 1 ? settingsOfDemand(subject, demand) : PlanPoint();
     std::uint32_t added = 0;
+    bool isOrdered = false;
     std::vector<std::string> reclaims;
     for (std::size_t i = 0; i < mix.size(); ++i) {
-        if (mix[i] == 0) continue;
         const Offer& offer = terms.offers[i];
+        // The run of a service is too short to see a reclaim, so it lacks those nodes throughout.
+        const std::uint32_t away = countsInstances(subject) ? offer.reclaimedOf(mix[i]) : 0, present = mix[i] - away;
+        isOrdered = isOrdered || mix[i] > 0;
+        if (present == 0) continue;
         const std::vector<std::string> zones = firstNodeOfEachZone(subject, offer.like);
-        for (std::uint32_t zone = 0, count = static_cast<std::uint32_t>(zones.size()); zone < std::min(count, mix[i]); ++zone)
-            list.push_back({zones[zone], (mix[i] + count - 1 - zone) / count, offer.isCopy ? InstanceType() : offer.size});
-        added += mix[i];
+        for (std::uint32_t zone = 0, count = static_cast<std::uint32_t>(zones.size()); zone < std::min(count, present); ++zone)
+            list.push_back({zones[zone], (present + count - 1 - zone) / count, offer.isCopy ? InstanceType() : offer.size});
+        added += present;
         const std::string rule = R"({"every":)" +
                                  formatNumber(offer.reclaimEvery > 0 ? offer.reclaimEvery : kAssumedReclaimTime, 15) +
                                  R"(,"nodes":)" + jsonText(offer.size.name) + '}';
-        if (offer.isSpot && ranges::count(reclaims, rule) == 0) reclaims.push_back(rule);
+        if (offer.isSpot && away == 0 && ranges::count(reclaims, rule) == 0) reclaims.push_back(rule);
     }
     for (std::size_t i = 0; i < reclaims.size(); ++i)
         point.push_back({"failures.spot." + std::to_string(subject.file->failures.spot.size() + i), reclaims[i]});
-    const bool keeps = terms.keepsToday || added == 0;
+    const bool keeps = terms.keepsToday || !isOrdered;
     point.push_back({kClusterNodes, settingText(added + (keeps ? subject.cluster.nodes : 0))});
     const bool areAllAlike = terms.offers.size() == 1 && terms.offers[0].isCopy && subject.cluster.nodeStep == 1;
     if (added > 0 && !areAllAlike)

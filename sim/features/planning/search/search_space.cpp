@@ -238,11 +238,10 @@ private:
         }
         if (!text("scheduler").empty()) question_.settings.push_back({kPlanScheduler, text("scheduler")});
         limitFailingRuns(lengthenSample());
-        // Long runs are not repeated only to show what formulas have decided.
-        if (constexpr std::size_t kFewRuns = 100; question_.usualBudget < kFewRuns && !subject_.isCostly() &&
-                                                  question_.variesOnlyNodes() &&
-                                                  formulasDecide(*subject_.scenario, question_.goals))
-            question_.usualBudget = 1;
+        // A run of so many drawn jobs is a large sample by itself, and the budget could not prove a share of runs anyway.
+        if (constexpr std::size_t kRunsToProve = 59;
+            subject_.coreLoad > 0 && subject_.affordableRuns < kRunsToProve && !subject_.isCostly())
+            question_.usualBudget /= 3;
         if (!question_.statesRuns) question_.affordableRuns = question_.usualBudget;
         return Done{};
     }

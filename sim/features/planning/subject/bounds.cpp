@@ -57,7 +57,8 @@ double availableShareOf(const Scenario& scenario, std::uint32_t width) {
         share = std::min(share, settingNumber(*rule->find("max")) / serverCount(scenario));
     for (const RandomFailures& rule : file.failures.random)
         if (rule.nodes == "*" && rule.scope == FaultScope::node && rule.meanTimeToFailure > 0)
-            share *= rule.meanTimeToFailure / (rule.meanTimeToFailure + rule.meanTimeToRepair);
+            share *= rule.meanTimeToRepair > 0 ? rule.meanTimeToFailure / (rule.meanTimeToFailure + rule.meanTimeToRepair)
+                                               : portableExp(-kSecondsInMonth / rule.meanTimeToFailure);  // left after a month
     return std::max(1e-9, share * file.batch.usable);
 }
 
@@ -157,8 +158,14 @@ public:
         const double ofWait = wait_ * std::log(std::max(1.0, chance_ / (1 - *statistic.share)));
         const auto shareWithin = [&](double limit) {
             double sum = 0;
-            for (const auto& [time, weight] : runTimes_)
-                sum += time > limit ? 0 : weight * (1 - chance_ * std::exp((time - limit) / wait_));
+            for (std::size_t i = 0; i < runTimes_.size(); ++i) {
+                // Each run time stands for those up to half the way to its neighbours.
+                const auto& [time, weight] = runTimes_[i];
+                const double low = (runTimes_[i - (i > 0 ? 1 : 0)].first + time) / 2,
+                             high = (runTimes_[std::min(i + 1, runTimes_.size() - 1)].first + time) / 2;
+                const double part = limit >= high ? 1 : limit <= low ? 0 : (limit - low) / (high - low);
+                sum += part * weight * (1 - chance_ * std::exp(std::min(0.0, time - limit) / wait_));
+            }
             return sum;
         };
         return ofResponse ? whereRisingMeets(shareWithin, *statistic.share, ofWait, ofWait + runTimes_.back().first)
@@ -296,14 +303,6 @@ bool isErlangQueue(const Scenario& scenario) {
     constexpr double kAnyLoad = 0.5;
     return isServedInOrder(scenario, jobs) && isPlainQueue(scenario, jobs) &&
            SteadyQueue(jobs, scenario.platform->node(NodeId(0)).speed, kAnyLoad).isExponential();
-}
-
-bool formulasDecide(const Scenario& scenario, std::span<const PlanGoal> goals) {
-    const auto hasFormula = [](const PlanGoal& goal) {
-        const std::optional<TaskStatistic> statistic = parseTaskStatistic(goal.measure.name);
-        return statistic && statistic->quantity <= TaskQuantity::response && statistic->share != 0.0 && statistic->share != 1.0;
-    };
-    return ranges::all_of(goals, hasFormula) && isErlangQueue(scenario);
 }
 
 LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals) {

@@ -45,9 +45,6 @@ std::vector<double> steadyStateOf(const Scenario& scenario, const RunBounds& bou
 // Whether the scenario is an M/M/c queue, whose steady state the formulas give exactly.
 bool isErlangQueue(const Scenario& scenario);
 
-// Whether those formulas give the figure of every goal, so that one run stands for all.
-bool formulasDecide(const Scenario& scenario, std::span<const PlanGoal> goals);
-
 // The settings that draw more jobs, where a generator states no end and no formula gives the steady state of the goals.
 struct LongerSample {
     PlanPoint settings;         // empty: the sample stays

@@ -27,6 +27,7 @@ namespace {
 
 constexpr Text kLostFailures("This cluster lacks what %1 of the %2 stated failures name, so they are left out.");
 constexpr Text kFewRunsAffordable("Few runs were affordable%hint{; --runs buys more}.");
+constexpr Text kNeverRepaired("Failed nodes are never repaired, so the load must fit those that are left after a month.");
 constexpr Text kFewerNotTried("Fewer nodes were not tried.");
 constexpr Text kMoreNotTried("More nodes were not tried, and may be faster still.");
 
@@ -155,6 +156,10 @@ Messages notesOnAnswer(const PlanResult& result) {
         ranges::count(question.axes, kClusterMttf, &Axis::path) == 0 &&
         quantityAt(answer.point, kClusterMttf, Dimension::time, subject.cluster.mttf) == 0)
         notes.push_back(Message("The time to repair has no effect, because no node fails at random."));
+    if (const auto staysDown =
+            [](const RandomFailures& rule) { return rule.meanTimeToFailure > 0 && rule.meanTimeToRepair == 0; };
+        answer.bounds.coreLoad > 0 && ranges::any_of(subject.file->failures.random, staysDown))
+        notes.emplace_back(kNeverRepaired);
     if (ranges::any_of(question.settings, [](const Setting& each) { return each.path.ends_with("workload.tasks"); }))
         notes.push_back(Message("More jobs were drawn than in a plain run, so that the queue settles."));
     if (mayOverlookDroppedTasks(question))
@@ -177,12 +182,12 @@ Messages notesOnAnswer(const PlanResult& result) {
         result.settled && answer.enough && question.growsSizes && question.objective && question.objective->isEnd() &&
         largest.enough && largest.nodes < 2 * answer.nodes && (subject.roomyNodes == 0 || largest.nodes < subject.roomyNodes))
         notes.emplace_back(kMoreNotTried);
-    if (result.isCutShort && !answer.isSteadyState) notes.emplace_back(kFewRunsAffordable);
+    if (result.isCutShort) notes.emplace_back(kFewRunsAffordable);
     return notes;
 }
 
 bool mayChangeDecision(const Message& note, const PlanResult& result) {
-    return note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) ||
+    return note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) || note.is(kNeverRepaired) ||
            (note.is(kFewerNotTried) && result.isCutShort);
 }
 

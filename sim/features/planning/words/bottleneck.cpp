@@ -164,7 +164,8 @@ Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std
 Message boundOfAnswerSentence(const PlanResult& result, std::size_t goal, const SettingNames& names) {
     const PlanQuestion& question = result.question;
     if (question.variesOnlyMinimum() && question.fillsSizes)
-        return Message("The autoscaler's %select{maximum|minimum}1 must rise.", {result.chosen > 0});
+        return Message("The autoscaler's %select{maximum|minimum}1 must rise.",
+                       {result.chosen > 0 && !result.outcomes.front().enough});
     std::optional<std::size_t> ruledOut = result.rival;
     if (const PlanOutcome* today = todayIn(result)) ruledOut = static_cast<std::size_t>(today - result.outcomes.data());
     if (!ruledOut || !result.outcomes[*ruledOut].isOverloaded) return boundSentence(question, result.answer(), goal);
@@ -174,8 +175,8 @@ Message boundOfAnswerSentence(const PlanResult& result, std::size_t goal, const 
 Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
     const PlanQuestion& question = result.question;
     const Message met = limit.lifted.fixed ? Message(" the goals are met.")
-                                           : Message(" the goals are met in %1 of %2.",
-                                                     {percentPhrase(limit.lifted.share()), runNoun(question, true)});
+                                           : Message(" the goals were met in %1 of %2 trial %3.",
+                                                     {limit.lifted.met, limit.lifted.runs, runNoun(question, true)});
     switch (limit.kind) {
         case LimitKind::cannotRun:
             return tooLittleMemorySentence(result);
@@ -216,6 +217,10 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
         !result.policies.empty())
         return {};
     if (Message alone = workAloneSentence(question); !alone.empty()) return alone;
+    for (const WorkloadSpec& workload : question.subject->file->workloads)
+        for (const PlanGoal& goal : question.goals)
+            if (goal.measure.name == workload.name + ".end" && goal.wantsLess() && goal.limit <= workload.submit)
+                return Message("The workload '%1' is only submitted after %2.", {workload.name, formatDuration(workload.submit)});
     if (countsInstances(*question.subject))
         return Message(
             "More instances would not help%select{|: a service ends only after its last request, and 'duration' says for how "

@@ -60,7 +60,7 @@ private:
     // Nodes with other cores are not today's, and neither is a size that no record of the job had.
     [[nodiscard]] bool knowsToday() const {
         const std::vector<RecordedRatio>& runs = subject_.errorOfEnd.ratios;
-        return (!subject_.assumesCluster || countsWorkers(subject_)) &&
+        return (!subject_.assumesCluster || subject_.statesCluster || countsWorkers(subject_)) &&
                ranges::count(question_.settings, kClusterCores, &Setting::path) == 0 &&
                (runs.empty() || ranges::count(runs, subject_.cluster.nodes, &RecordedRatio::nodes) > 0);
     }
@@ -356,7 +356,8 @@ private:
                                     subject_.scenario->work.kind == WorkKind::graph && !subject_.scenario->report.replay;
         if (leadsWithOrder) sentences.push_back(orderOfPlan(result_));
         if (question_.assumesGoals) sentences.push_back(Message("The goal is assumed%hint{; --goal sets yours}."));
-        const bool namesGoal = isMet || question_.statedGoals().size() == 1;  // else the answer may only say "the goals"
+        // Otherwise the answer may only say "the goals", or give the predicted wait in place of the limit.
+        const bool namesGoal = (isMet || question_.statedGoals().size() == 1) && subject_.record == nullptr;
         const Message assumed = question_.assumesGoals && namesGoal ? assumedGoalSentence(subject_) : Message();
         for (const Message& note : notesOnAnswer(result_))
             if (mayChangeDecision(note, result_))

@@ -106,6 +106,22 @@ Message planningOnceSentence(const PlanResult& result) {
     return {};
 }
 
+// The runs of a measured service have its mean time as it was measured. `workers` are those of an instance.
+Message slowerServiceSentence(const PlanResult& result, double workers) {
+    const ScenarioFile& file = *result.question.subject->file;
+    const PlanOutcome& answer = result.answer();
+    const std::string* rate = std::get<Spec>(file.workload).find("rate");
+    const Result<double> time = parseQuantity(file.of<MeasuredModel>().work, Dimension::time);
+    const double error = file.of<MeasuredModel>().error;
+    if (rate == nullptr || !time || error == 0 || !answer.enough) return {};
+    const double needed = std::floor(quantityAt(answer.point, "workload.rate", Dimension::number, settingNumber(*rate)) * *time *
+                                     (1 + error) / workers) +
+                          1;
+    return needed > answer.nodes
+               ? Message("If it is that much longer, it takes %1 instances to keep up at all.", {std::llround(needed)})
+               : Message("The range leaves that out.");
+}
+
 }  // namespace
 
 Messages remarksOnAnswer(const PlanResult& result, const SettingNames& names) {
@@ -220,7 +236,8 @@ Message measuredJobSentence(const PlanResult& result) {
             "The times are assumed to be lognormal, so a high percentile may be longer: one input of the sample took %1.",
             {formatDuration(longest)});
         return joinSentences({longest > 0 ? tail : Message(),
-                              Message("An instance has %1 %plural{worker|workers}1.", {std::llround(count)}), source});
+                              Message("An instance has %1 %plural{worker|workers}1.", {std::llround(count)}), source,
+                              slowerServiceSentence(result, count)});
     }
     const double items = at("workload.items", "workload.images", static_cast<double>(itemsOfTasks(*subject.scenario->graph)));
     return joinSentences({Message("The job has %1 %plural{item|items}3, and a node has %2 %plural{core|cores}2.",
@@ -239,6 +256,7 @@ Message assumedClusterSentence(const PlanSubject& subject) {
             "number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4",
             {formatDuration(record.time), record.cores, formatDuration(subject.makespan, 3, record.time),
              subject.cluster.workersAreCores()});
+    if (subject.statesCluster) return {};
     return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
                    {subject.cluster.nodes, subject.cores});
 }

@@ -117,6 +117,11 @@ PlanSummary summaryOf(const Purchase& purchase, const PlanResult& result) {
     if (hasOffers && countsInstances(subject))
         frame.risks.push_back(Message(
             "Each node is one instance with the same number of workers, so more cores help only where the work computes."));
+    for (std::size_t i = 0; i < purchase.terms.offers.size() && countsInstances(subject); ++i)
+        if (const Offer& offer = purchase.terms.offers[i]; offer.reclaimedOf(purchase.answer().mix[i]) > 0)
+            wording.gravest.push_back(
+                Message("The figures are for a time in which %1 of the nodes '%2' %plural{is|are}1 reclaimed.",
+                        {offer.reclaimedOf(purchase.answer().mix[i]), offer.size.name}));
     if (subject.record != nullptr) describeRecord(result, wording);
     if (hasOffers)
         frame.risks.push_back(Message("A core of each offer is taken to be as fast as one of %select{today's|the scenario's}1.",
