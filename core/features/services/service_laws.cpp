@@ -55,18 +55,20 @@ Message pileUpClause(const ServiceJob& job, std::span<const Figure> all) {
                    {formatNumber(job.meanRate, 3), formatNumber(figureValue(all, "throughput").value_or(0), 3)});
 }
 
-// The assumption on arrivals and queues that matters most among those which the service breaks; may be empty.
+// The assumptions on arrivals and queues that matter most among those which the service breaks; may be empty.
 Message queueingNote(const ServicePlan& plan) {
     const ServiceJob& job = *plan.job;
     if (hasPeak(job)) return Text("The formula assumes a constant rate.");
     if (hasParallelCalls(job)) return Text("The formula only estimates the time of the slowest of parallel calls.");
+    bool hasSeveralQueues = false, turnsAway = false;
     for (std::size_t t = 0; t < job.tiers.size(); ++t) {
-        if (plan.instancesOf(t) > 1 && plan.policyOf(t).balancer != BalancerPolicy::oneQueue)
-            return Text("Erlang's formula holds for one queue; with a queue at each instance, requests wait longer.");
-        if (plan.policyOf(t).timeout > 0 || job.tiers[t].queue)
-            return Text("The formula ignores timeouts, retries and full queues.");
+        hasSeveralQueues = hasSeveralQueues || (plan.instancesOf(t) > 1 && plan.policyOf(t).balancer != BalancerPolicy::oneQueue);
+        turnsAway = turnsAway || plan.policyOf(t).timeout > 0 || job.tiers[t].queue;
     }
-    return {};
+    return joinSentences(
+        {turnsAway ? Message("The formula ignores timeouts, retries and full queues.") : Message(),
+         hasSeveralQueues ? Message("Erlang's formula holds for one queue; with a queue at each instance, requests wait longer.")
+                          : Message()});
 }
 
 Message erlangNote(const ServicePlan& plan) {

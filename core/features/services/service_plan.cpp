@@ -140,6 +140,11 @@ Result<std::shared_ptr<SystemPlan>> planService(const SystemInput& input) {
         plan->warnings.push_back(
             Message("assumed: %1 %plural{instance|instances}1, as if each worker had a core; 'instances' changes that",
                     {plan->instancesOf(0)}));
+    if (const NodeInfo& node = input.platform.node(plan->replicas.front().front());
+        first.cores && *first.cores < node.cores && ranges::any_of(first.steps, &ServiceStep::computes))
+        plan->warnings.push_back(
+            Message("service: an instance of '%1' uses only %2 of its node's %3 cores, as the tier's 'cores' says",
+                    {first.name, *first.cores, node.cores}));
     if (!params.isGiven("balancer") && plan->script.empty() && plan->instancesOf(0) > 1)
         plan->warnings.push_back(Message("assumed: the balancer is round robin; the system's parameter 'balancer' changes that"));
     if (!(*job)->statesWorkers)

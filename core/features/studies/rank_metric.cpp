@@ -113,10 +113,14 @@ Message unequalWorkSentence(const RankMetric& metric, std::span<const RankedEntr
 }
 
 Message unequalErrorsSentence(const RankMetric& metric, std::span<const RankedEntrant> errors) {
-    constexpr double kNegligible = 0.01;
+    constexpr double kNegligible = 0.01, kMany = 0.1;
     if (errors.empty() || metric.unit != MeasureUnit::seconds) return {};
     const RankedEntrant fewest = std::ranges::min(errors, {}, &RankedEntrant::value);
-    if (errors.front().value <= fewest.value + kNegligible) return {};
+    if (errors.front().value <= fewest.value + kNegligible)
+        return errors.front().value < kMany
+                   ? Message()
+                   : Message("Even under %1, %2 % of the requests fail. Latencies count only the answered ones.",
+                             {errors.front().name, formatNumber(100 * errors.front().value, 3)});
     return Message(
         "%1 fails the fewest requests: %2 %, against %3 % under %4. Latencies count only the answered ones.",
         {fewest.name, formatNumber(100 * fewest.value, 3), formatNumber(100 * errors.front().value, 3), errors.front().name});

@@ -4,6 +4,7 @@
 #include <functional>
 #include <numeric>
 #include <queue>
+#include <set>
 #include <span>
 
 #include "core/base/ranges.h"
@@ -84,6 +85,23 @@ std::span<const LoggedRequest> quietestPeriod(std::span<const LoggedRequest> all
     return all.subspan(best, count);
 }
 
+// A deployment gives the instances new addresses. Each counts from its first request to its last, unless the log is too sparse
+// to tell. The requests are sorted.
+std::uint32_t instancesAtOnce(const RequestLog& log) {
+    constexpr std::size_t kLeastRequestsOfEach = 50;
+    if (log.requests.size() < kLeastRequestsOfEach * log.instances || log.instances == 0) return log.instances;
+    std::vector<std::size_t> last(log.instances);
+    for (std::size_t i = 0; i < log.requests.size(); ++i) last[log.requests[i].instance] = i;
+    std::set<std::uint32_t> serving;
+    std::size_t most = 0;
+    for (std::size_t i = 0; i < log.requests.size(); ++i) {
+        serving.insert(log.requests[i].instance);
+        most = std::max(most, serving.size());
+        if (last[log.requests[i].instance] == i) serving.erase(log.requests[i].instance);
+    }
+    return static_cast<std::uint32_t>(most);
+}
+
 }  // namespace
 
 void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Messages& warnings) {
@@ -92,7 +110,8 @@ void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Mess
     for (const LoggedRequest& request : log.requests) job.rows.arrivals.push_back(request.arrival - first);
     ServiceTier& tier = job.tiers.front();
     const std::uint32_t workers = tier.loggedWorkers.value_or(job.statesWorkers ? tier.workers : 0);
-    const std::uint32_t instances = log.instances > 0 ? log.instances : tier.loggedInstances.value_or(tier.instances.value_or(0));
+    const std::uint32_t instances =
+        log.instances > 0 ? instancesAtOnce(log) : tier.loggedInstances.value_or(tier.instances.value_or(0));
     if (!tier.instances && instances > 0) tier.instances = instances;
     if (tier.loggedInstances > 0U && tier.loggedInstances != instances)
         warnings.push_back(

@@ -57,9 +57,10 @@ private:
 
     // How surely a time with this label is $request_time. The short labels are those of nginx's guide "Configuring Logging".
     static int rankOfLabel(std::string_view label) {
-        if (label.empty()) return 1;
+        if (label.empty()) return 2;
         const std::string name = lowerCase(std::string(label));
-        return name == "rt" || name.starts_with("req") ? 2 : name.starts_with('u') ? 0 : 1;
+        if (name == "rt" || name.starts_with("req")) return 3;
+        return name == "urt" || name.contains("response") ? 1 : name.starts_with('u') ? 0 : 2;
     }
 
     // $request_time is the number with three decimals that has its label, or else the first, and $msec is such a number of a
@@ -128,14 +129,24 @@ bool isJmeterHeading(const std::vector<std::string>& titles) {
 }
 
 // With the shipped jmeter.properties, timeStamp is the start of a sample. A transaction controller repeats its samples' time.
-Result<RequestLog> readJmeterResults(SheetRows rows) {
+// So do sub-results, such as redirects, which follow their parent as LABEL-0, LABEL-1 and so on (SampleResult.storeSubResult).
+Result<RequestLog> readJmeterResults(SheetRows rows, Messages& warnings) {
     const std::vector<std::string> titles = rows.cells();
     const std::size_t start = placeOfTitle(titles, {"timeStamp"}), elapsed = placeOfTitle(titles, {"elapsed"}),
                       message = placeOfTitle(titles, {"responseMessage"}), success = placeOfTitle(titles, {"success"});
     RequestLog log;
     LogClock clock;
+    const std::size_t label = placeOfTitle(titles, {"label"}), thread = placeOfTitle(titles, {"threadName"});
+    std::string parent, parentThread;
+    std::size_t subResults = 0, ofParent = 0;
     while (rows.next()) {
         if (rows.cells() == titles || rows.cell(message).starts_with("Number of samples in transaction")) continue;
+        if (rows.cell(thread) == parentThread && rows.cell(label).starts_with(parent + "-") &&
+            (ofParent > 0 || rows.cell(label) == parent + "-0")) {
+            std::tie(subResults, ofParent) = std::pair(subResults + 1, ofParent + 1);
+            continue;
+        }
+        std::tie(parent, parentThread, ofParent) = std::tuple(std::string(rows.cell(label)), std::string(rows.cell(thread)), 0);
         const std::optional<double> millis = finiteNumber(rows.cell(elapsed)), count = finiteNumber(rows.cell(start));
         const double unit = count > 1e17 ? 1e-9 : 1e-3;        // s; some builds write both columns in nanoseconds
         const bool isInSeconds = count > 1e9 && count < 1e10;  // as milliseconds, it would be a date in 1970
@@ -146,6 +157,9 @@ Result<RequestLog> readJmeterResults(SheetRows rows) {
         log.requests.push_back({*arrival, *millis * unit, 0, lowerCase(rows.cell(success)) == "false"});
     }
     if (log.requests.empty()) return failure("has no requests");
+    if (subResults > 0)
+        warnings.push_back(
+            Message("%1 %plural{sub-result counts|sub-results count}1 only within the time of the parent sample", {subResults}));
     return log;
 }
 
@@ -155,6 +169,7 @@ struct LoadSummary {
     double rate = 0, median = 0, tail = 0, shareOfTail = 0.99;  // requests/s; s; s
     double longest = 0, failed = 0;                             // s, 0 if it is not stated; the share of the requests
     bool isOfQuietest = false;
+    double mean = 0;  // s, 0 if it is not stated
 };
 
 bool isLocustHeading(const std::vector<std::string>& titles) {
@@ -181,16 +196,17 @@ Result<LoadSummary> readLocustStatistics(SheetRows rows) {
         if (rows.cell(placeOfTitle(titles, {"Name"})) != "Aggregated") continue;
         const double rate = number("Requests/s", Dimension::number), failures = number("Failures/s", Dimension::number);
         const double median = number("50%"), tail = number("99%"), longest = number("100%");
+        const double mean = number("Average Response Time");
         if (unreadable) return *unreadable;
-        if (rate > 0 && median > 0 && tail > 0) all.push_back({rate, median, tail, 0.99, longest, failures / rate});
+        if (rate > 0 && median > 0 && tail > 0) all.push_back({rate, median, tail, 0.99, longest, failures / rate, false, mean});
     }
     if (all.empty()) return failure("has no row 'Aggregated' with requests; the test may have made none");
     std::ranges::sort(all, {}, [](const LoadSummary& each) { return std::tuple(each.rate, each.median, each.tail); });
     // The very quietest second has too few requests for a percentile.
     const LoadSummary& quiet = all[all.size() / 10];
     return LoadSummary{
-        all.back().rate,   quiet.median,  quiet.tail, 0.99, std::ranges::max(all, {}, &LoadSummary::longest).longest,
-        all.back().failed, all.size() > 1};
+        all.back().rate,   quiet.median,   quiet.tail, 0.99, std::ranges::max(all, {}, &LoadSummary::longest).longest,
+        all.back().failed, all.size() > 1, quiet.mean};
 }
 
 bool isK6Summary(std::string_view text) {
@@ -210,6 +226,7 @@ Result<LoadSummary> readK6Summary(std::string_view text) {
     };
     LoadSummary found{number("http_reqs", "rate"), number("http_req_duration", "med") / 1000};
     found.longest = number("http_req_duration", "max") / 1000;
+    found.mean = number("http_req_duration", "avg") / 1000;
     found.failed = std::max(number("http_req_failed", "rate"), number("http_req_failed", "value"));
     for (const int percent : {90, 95, 99})
         if (const double millis = number("http_req_duration", "p(" + std::to_string(percent) + ")"); millis > 0)
@@ -220,6 +237,7 @@ Result<LoadSummary> readK6Summary(std::string_view text) {
 }
 
 Status takeSummary(const Result<LoadSummary>& summary, ServiceJob& job, ServiceStep& step, Messages& warnings) {
+    constexpr double kMostOverFittedMean = 1.25;
     if (!summary) return summary.error();
     if (!job.rate && job.users == 0) job.rate = summary->rate;
     if (summary->failed > 0)
@@ -238,6 +256,14 @@ Status takeSummary(const Result<LoadSummary>& summary, ServiceJob& job, ServiceS
         "%5; the work is drawn lognormal with these times, which include queueing, so latencies may come out too long",
         {summary->isOfQuietest, formatNumber(summary->rate, 3), formatDuration(summary->median),
          formatNumber(100 * summary->shareOfTail), formatDuration(summary->tail)}));
+    if (Status settled = step.settleTime(); !settled || summary->mean <= kMostOverFittedMean * step.mean) return settled;
+    // The mean of a lognormal distribution is its median times exp(sigma² / 2).
+    const double sigma = std::sqrt(2 * portableLog(summary->mean / summary->median));
+    step.p99 = portable(summary->median * portableExp(sigma * inverseNormal(0.99)));
+    warnings.back() = Message(
+        "the test's mean of %1 is far above its median of %2, so a few requests were very slow; the work is drawn "
+        "lognormal with these two times, and high percentiles are uncertain",
+        {formatDuration(summary->mean), formatDuration(summary->median)});
     return step.settleTime();
 }
 
@@ -265,7 +291,7 @@ Status readRequestLog(std::string_view text, ServiceJob& job, Messages& warnings
         return takeSummary(readLocustStatistics(*heading), job, step, warnings);
     const std::optional<SheetRows> heading = findHeadingRow(text, isJmeterHeading);
     if (!heading && !isAccessLog(text)) return takeSummary(readK6Summary(text), job, step, warnings);
-    Result<RequestLog> log = heading ? readJmeterResults(*heading) : AccessLogReader().read(text, warnings);
+    Result<RequestLog> log = heading ? readJmeterResults(*heading, warnings) : AccessLogReader().read(text, warnings);
     if (!log) return log.error();
     if (!log->hasTimes && !step.time && !step.p50)
         return failure(
