@@ -13,7 +13,7 @@ enum class ModelRevision : std::uint8_t {
     version18 = 3,        // stated times ignore the reference speed, subtasks share no slots, and edge devices count as servers
     wholeCores = 4,  // fractions of cores are rounded up, serving steps lack the engine's costs, and request logs their caches
     version19 = 5,   // the layers of a served model have one shape, and those that are not understood count as plain ones
-    version110 = 6,  // the partitions of a measured job do not follow the cores
+    version110 = 6,  // measured jobs keep their partitions, and jobs spread only where no node is wide enough
     current = 7,
 };
 

@@ -5,6 +5,7 @@
 #include "core/io/archive/run_schema.h"
 #include "core/model/platform/gpu_cluster.h"
 #include "core/results/bill/bill.h"
+#include "core/scenario/cluster/fold_cores.h"
 #include "core/scenario/managed_nodes.h"
 #include "core/scenario/workload/measured_model.h"
 #include "core/systems/system.h"
@@ -27,7 +28,10 @@ bool usesRevisedModels(const Scenario& scenario) {
 bool hasFormerModels(const Scenario& scenario) {
     const ModelRevision revision = scenario.file.modelRevision;
     if (revision <= ModelRevision::wholeCores && scenario.report.cluster) return true;  // a log may have fractions or GPU types
-    if (revision <= ModelRevision::version110 && fitsPartitionsToCores(scenario.file)) return true;
+    if (revision <= ModelRevision::version110 &&
+        (fitsPartitionsToCores(scenario.file) ||
+         (scenario.work.kind == WorkKind::jobs && widestWholeJob(*scenario.platform, 1) < widestNode(*scenario.platform))))
+        return true;
     if (revision == ModelRevision::wholeCores) return scenario.system != nullptr && scenario.system->savedFormat >= kWithLimits;
     return revision < ModelRevision::version18 || (revision == ModelRevision::version18 && usesRevisedModels(scenario));
 }

@@ -19,11 +19,11 @@ constexpr Text kGpusWithoutCores("%1 %plural{job asks|jobs ask}1 for more GPUs t
 // What recorded tasks can ask of a platform.
 class RoomForTasks {
 public:
-    RoomForTasks(const Platform& platform, TaskOrigin origin, SlotScale slots)
+    RoomForTasks(const Platform& platform, TaskOrigin origin, SlotScale slots, std::uint32_t wholeUpTo)
         : logged_(origin != TaskOrigin::workflow),
           gpusInParts_(logged_ && !platform.sharesCores()),
           inParts_(origin == TaskOrigin::wideJobs && !platform.sharesCores()),
-          widest_(widestNode(platform) * slots.perCore),
+          widest_(std::min(widestNode(platform), inParts_ ? wholeUpTo : UINT32_MAX) * slots.perCore),
           all_(platform.totalCores() * slots.perCore) {
         for (std::size_t i = 0; i < platform.nodeCount(); ++i) {
             const NodeInfo& node = platform.node(NodeId(i));
@@ -123,6 +123,14 @@ std::uint32_t widestNode(const Platform& platform) {
     return cores;
 }
 
+std::uint32_t widestWholeJob(const Platform& platform, std::uint32_t recordedNode) {
+    const std::uint32_t widest = widestNode(platform);
+    std::uint32_t narrowest = widest;
+    for (std::size_t i = 0; i < platform.nodeCount(); ++i)
+        if (platform.computes(NodeId(i))) narrowest = std::min(narrowest, platform.node(NodeId(i)).cores);
+    return std::clamp(recordedNode, narrowest, widest);
+}
+
 bool foldsByWidthAlone(const TaskGraph& graph, const Platform& platform, TaskOrigin origin) {
     if (origin != TaskOrigin::wideJobs || platform.sharesCores() || !graph.distinctTerms().empty()) return false;
     const std::uint32_t slots = platform.totalCores() * graph.slotScale().perCore;
@@ -132,8 +140,8 @@ bool foldsByWidthAlone(const TaskGraph& graph, const Platform& platform, TaskOri
 }
 
 std::shared_ptr<const TaskGraph> foldCores(const TaskGraph& graph, const Platform& platform, TaskOrigin origin,
-                                           Messages& warnings) {
-    RoomForTasks room(platform, origin, graph.slotScale());
+                                           Messages& warnings, std::uint32_t wholeUpTo) {
+    RoomForTasks room(platform, origin, graph.slotScale(), wholeUpTo);
     bool fits = true;
     for (std::size_t i = 0; i < graph.taskCount() && fits; ++i) fits = room.takesAsItIs(graph, TaskId(i));
     if (fits) return nullptr;

@@ -13,6 +13,7 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/import/importer.h"
+#include "core/io/text/lines.h"
 #include "core/model/cost/slots.h"
 #include "core/model/graph/graph_builder.h"
 #include "core/model/graph/graph_joiner.h"
@@ -207,12 +208,20 @@ private:
         return tasksOfJob(std::make_shared<const SystemJob>(std::move(*job)), "workload");
     }
 
-    SharedGraph fitted(SharedGraph graph, TaskOrigin origin, Messages& warnings) {
+    // `log` is null for drawn jobs.
+    SharedGraph fitted(SharedGraph graph, TaskOrigin origin, Messages& warnings, const ImportReport* log = nullptr) {
         for (const std::uint32_t cores : graph->coreCounts()) maxCores_ = std::max(maxCores_, cores);
         const Platform& platform = *scenario_.platform;
-        const auto fold = [&] { return foldCores(*graph, platform, origin, warnings); };
+        const std::string* stated = log != nullptr && log->cluster ? log->cluster->find("cores") : nullptr;
+        const bool keepsWhole =
+            file_.modelRevision <= ModelRevision::version110 || (log != nullptr && (log->hasMixedNodes || !log->cluster));
+        const std::uint32_t whole =
+            keepsWhole
+                ? widestNode(platform)
+                : widestWholeJob(platform, static_cast<std::uint32_t>(stated != nullptr ? finiteNumber(*stated).value_or(1) : 1));
+        const auto fold = [&] { return foldCores(*graph, platform, origin, warnings, whole); };
         const bool isShared = imports_ != nullptr && foldsByWidthAlone(*graph, platform, origin);
-        SharedGraph folded = isShared ? imports_->folded(graph, widestNode(platform), fold) : fold();
+        SharedGraph folded = isShared ? imports_->folded(graph, whole, fold) : fold();
         return folded ? std::move(folded) : std::move(graph);
     }
 
@@ -239,7 +248,7 @@ private:
         const TaskOrigin origin = imported->spansNodes ? TaskOrigin::wideJobs
                                   : isLog              ? TaskOrigin::narrowJobs
                                                        : TaskOrigin::workflow;
-        SharedGraph graph = fitted(imported->graph, origin, imported->warnings);
+        SharedGraph graph = fitted(imported->graph, origin, imported->warnings, &imported->report);
         for (const Message& warning : imported->warnings)
             scenario_.warnings.push_back(hasOneSource(file_) ? warning : Message("%1: %2", {reference.path, warning}));
         // The pools of a recording that is kept wait until the tasks have their final times.
