@@ -43,14 +43,14 @@ Result<TaskGraph> buildItems(const Params& params, std::uint64_t seed) {
         RandomStream random(seed, Purpose::workload, 0);
         randomShuffle(times, random);
     } else {
-        // The items of a partition even out, but none of them can be split.
-        for (std::int64_t task = 0; task < tasks; ++task) times.push_back(static_cast<double>(firstOf(task + 1) - firstOf(task)));
-        if (const auto all = static_cast<double>(items); longest > times.front() && longest < all) {
-            const double factor = (all - longest) / (all - times.front());
-            for (double& each : times) each *= factor;
-            times.front() = longest;
-            std::swap(times.front(), times[RandomStream(seed, Purpose::workload, 0).below(times.size())]);
-        }
+        // The items of a partition even out, but the longest may start last (Graham's bound). It takes its time from all others.
+        const auto all = static_cast<double>(items);
+        const double last =
+            longest > 0 || spread == 0 ? longest : relativeTimes(static_cast<std::size_t>(tasks), spread, 0).back();
+        const double beyond = last > 1 && last < all ? last - 1 : 0;
+        for (std::int64_t task = 0; task < tasks; ++task)
+            times.push_back(static_cast<double>(firstOf(task + 1) - firstOf(task)) * (1 - beyond / all));
+        times.back() += beyond;
     }
     GraphBuilder builder;
     for (std::int64_t task = 0; task < tasks; ++task) {

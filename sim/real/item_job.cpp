@@ -166,7 +166,9 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
         processor += run.processor;
         memory = std::max(memory, run.memory);
     }
-    const TimeOverSize fit = fitTimes(sample.sizes, sizes, slowdown.times);
+    const double longestRun = std::ranges::max(sample.together, {}, &ItemRun::elapsed).elapsed;
+    TimeOverSize fit = fitTimes(sample.sizes, sizes, slowdown.times);
+    fit.longest = std::min(fit.longest, longestRun);
     const double spread = std::sqrt(fit.variance) / fit.mean, cores = processor / elapsed;
     const std::string time = formatQuantity(fit.mean, Dimension::time), peak = formatQuantity(memory, Dimension::memory);
     const bool isBusy = sample.otherCores > 0.15 * std::thread::hardware_concurrency();
@@ -187,7 +189,7 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
                                     .items = static_cast<std::uint32_t>(sample.together.size()),
                                     .error = std::round(1000 * std::hypot(fit.error, noise)) / 1000,
                                     .isBusy = isBusy,
-                                    .longest = std::ceil(1e4 * fit.longest) / 1e4,
+                                    .longest = std::ceil(1e4 * longestRun) / 1e4,
                                     .failed = static_cast<std::uint32_t>(ranges::count(sample.together, true, &ItemRun::failed))};
     // The workers of one computer slow each other, and further computers are taken not to.
     const double share = slowdown.factor ? (1 - 1 / *slowdown.factor) / (1 - 1.0 / sample.workers) : 0;
@@ -195,7 +197,6 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
         job.file.taskChanges.contention = {
             sample.workers, sample.workers, {{kItemKind, std::round(1000 * share) / 1000}}, {}, true};
     if (!slowdown.doubt.empty()) job.warnings.push_back(slowdown.doubt);
-    const double longestRun = std::ranges::max(sample.together, {}, &ItemRun::elapsed).elapsed;
     if (constexpr double kNotableShare = 0.1; longestRun - fit.longest > kNotableShare * std::max(fit.longest, 1.0))
         job.warnings.push_back(
             Message("One of the first inputs took %1, but far less when it ran again, so that counts as the program's "
@@ -205,7 +206,8 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
     job.findings = {
         Message("An input takes %1 on average, with a standard deviation of %2, and the longest of the sample took %3.",
                 {formatDuration(fit.mean), formatDuration(spread * fit.mean), formatDuration(longestRun)}),
-        fit.slope > 0 ? Message("The time grows by %1 with each MB of the input.", {formatDuration(1e6 * fit.slope)})
+        fit.slope > 0      ? Message("The time grows by %1 with each MB of the input.", {formatDuration(1e6 * fit.slope)})
+        : mean(sizes) == 0 ? Message("The inputs have no size in bytes, so the effect of the size is not known.")
         : std::sqrt(covarianceOf(sizes, sizes)) <= 0.05 * mean(sizes)
             ? Message("The inputs have about the same size, so the effect of the size is not known.")
             : Message("The size of an input makes little or no difference to its time."),
