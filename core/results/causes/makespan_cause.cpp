@@ -101,7 +101,9 @@ private:
         const double lost = std::max((worse_.split[PathPart::wasted] - better_.split[PathPart::wasted]).seconds(),
                                      (worse_.lostWork - better_.lostWork) / worse_.platform.totalCores());
         const double recovery = (worse_.split[PathPart::recovering] - better_.split[PathPart::recovering]).seconds();
-        const double all = std::max(0.0, lost) + std::max({0.0, allDown, recovery});
+        // A repeated task may also wait for a core, which the chain through cores counts as the work of others.
+        const double onPath = (pathSplitOf(worse_.path).lost() - pathSplitOf(better_.path).lost()).seconds();
+        const double all = std::max(onPath, std::max(0.0, lost) + std::max({0.0, allDown, recovery}));
         if (worse_.lost.empty() || (down.seconds > 0 && std::max(allDown, recovery) > lost))
             return {down.seconds > 0 ? all : 0, down.cause};
         const Bar longest = std::ranges::max(worse_.lost, {}, [](const Bar& bar) { return bar.end - bar.begin; });

@@ -238,8 +238,13 @@ private:
         auto retry = ranges::upper_bound(retries_, std::pair(own.task, own.begin));
         while (retry != retries_.begin() && (--retry)->first == own.task) {
             if (found.second && bars()[*found.second].end > retry->second) break;
+            // Among dependencies, only the task's own loss leads to its retry.
+            std::optional<std::uint32_t> ownLoss;
+            for (auto [each, end] = lostAttempts_.equal_range(own.task); each != end && !followsLanes_; ++each)
+                if (each->second < self && bars()[each->second].end <= retry->second) ownLoss = each->second;
+            if (ownLoss) return {ChainCause::retry, ownLoss};
             const auto lost = lastLost_.find(retry->second);
-            if (lost != lastLost_.end() && lost->second < self) return {ChainCause::retry, lost->second};
+            if (lost != lastLost_.end() && lost->second < self && (followsLanes_ || stages_)) return {ChainCause::retry, lost->second};
         }
         return found;
     }
@@ -266,7 +271,7 @@ private:
 
     void splitGap(ChainStep& step, std::optional<std::uint32_t> before) const {
         if (step.cause == ChainCause::retry && before && !isSuspended(bars()[*before])) {
-            step.recovering = step.begin - momentOfLoss(bars()[*before], step.begin);
+            step.recovering = followsLanes_ ? step.begin - momentOfLoss(bars()[*before], step.begin) : step.gap;
             return;
         }
         Time since = step.begin - step.gap;
