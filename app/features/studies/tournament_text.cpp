@@ -79,6 +79,7 @@ QString TournamentText::ownClusterNote(const TournamentQuestion& question) {
 
 QString TournamentText::unranked(const Ranking& ranking, const SchedulerRank& rank) {
     const std::size_t failed = rank.failures + ranking.lostTrials;
+    if (failed == 0 && rank.broken > 0) return tr("misses the deadline or the budget");
     return failed == 0 ? tr("not run yet")
                        : tr("failed in %1 of %2 runs").arg(countText(failed), countText(ranking.trials + ranking.lostTrials));
 }

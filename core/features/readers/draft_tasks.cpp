@@ -213,6 +213,9 @@ void DraftTasks::addTasks(GraphBuilder& builder, ImportedWorkload& result) {
         builder.addTask(attributes);
     }
     const std::string due = formatQuantity(assume_.deadline.value_or(0), Dimension::time);
+    if (assume_.deadline && undated.count() == 0)
+        context_.tellDropped(
+            Message("the assumed deadline is not used: every task has its own").tagged(MessageTag::unusedSetting));
     if (undated.count() > 0)
         context_.tellAssumed(undated.line(
             Message("%1 %plural{task has no deadline and is|tasks have no deadline and are}1 due %2 after submission",

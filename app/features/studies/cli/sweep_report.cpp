@@ -164,7 +164,7 @@ int sweepStatus(const SweepResult& result, const std::string& path) {
     int status = kDone;
     for (const SweepRow& row : result.rows)
         if (!row.failure.empty())
-            status = reportError(Error{path, pointText(row), Message("the run failed: %1", {row.failure})}, kRunFailed);
+            status = reportError(Error{path, pointText(row), row.makespans.empty() ? Message("the run failed: %1", {row.failure}) : Message("run %2 failed, so the row has only the runs before it: %1", {row.failure, row.makespans.size() + 1})}, kRunFailed);
     if (!result.cancelled) return status;
     // All points run under their first seed before any runs under its second.
     std::size_t runs = 0;

@@ -32,7 +32,7 @@ struct ChartLevels {
         least /= unit.seconds;
         most /= unit.seconds;
         const bool isLogarithmic = !chart.hasBars && least > 0 && most > 100 * least;
-        if (chart.showsZero && !isLogarithmic) least = std::min(least, 0.0);
+        if (chart.showsZero && !isLogarithmic) std::tie(least, most) = std::pair(std::min(least, 0.0), std::max(most, 0.0));
         const double low = isLogarithmic ? std::log10(least) : least, high = isLogarithmic ? std::log10(most) : most;
         const double smallest = std::max({(high - low) / steps, std::abs(high) / 1000, high == low ? 0.1 : 0.0});
         const double step = isLogarithmic ? std::ceil(smallest) : roundTickStep(smallest, unit);

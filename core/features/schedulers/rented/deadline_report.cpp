@@ -32,11 +32,19 @@ std::optional<double> deadlineOfQuestion(const ScenarioFile& file) {
     return seconds ? std::optional(*seconds) : std::nullopt;
 }
 
-std::optional<double> budgetOfQuestion(const Scenario& scenario) {
+std::optional<MoneyAmount> statedBudgetOf(const Scenario& scenario) {
     for (const char* key : {"horizon", "growth", "today"})
         if (scenario.file.plan.contains(key)) return std::nullopt;  // the budget is that of a purchase
     const Result<MoneyAmount> money = parseMoneySum(scenario.file.plan.contains("budget") ? scenario.file.plan.at("budget") : "");
-    return money && !currencyOf(scenario).empty() ? std::optional(money->amount) : std::nullopt;
+    return money ? std::optional(*money) : std::nullopt;
+}
+
+std::optional<double> budgetOfQuestion(const Scenario& scenario) {
+    const std::optional<MoneyAmount> money = statedBudgetOf(scenario);
+    const std::string currency = money ? currencyOf(scenario) : "";
+    if (!money || currency.empty() || (!money->currency.empty() && money->currency != currencyCode(currency)))
+        return std::nullopt;
+    return money->amount;
 }
 
 // The deadlines of a queue's jobs are no constraint, as its metric is how many of them are missed.
@@ -83,6 +91,12 @@ bool hasConstraints(const Scenario& scenario) {
     if (scenario.system != nullptr || scenario.graph->taskCount() == 0) return false;
     return plansForDeadline(scenario.file.scheduler) || hasBindingTasks(scenario) || deadlineOfQuestion(scenario.file) ||
            budgetOfQuestion(scenario);
+}
+
+Message unusedBudgetWarning(const Scenario& scenario) {
+    if (!statedBudgetOf(scenario) || budgetOfQuestion(scenario)) return {};
+    return Message("the budget has no effect on the ranking, because %select{the prices are in %2|there are no prices}1",
+                   {currencyOf(scenario).empty(), currencyOf(scenario)});
 }
 
 bool breaksConstraints(const RunMeasures& measures) {

@@ -16,6 +16,8 @@ inline constexpr const char* kConstraintsMetric = "constraintsMet";
 // "plan".
 bool hasConstraints(const Scenario& scenario);
 bool breaksConstraints(const RunMeasures& measures);
+// Empty unless that budget cannot be compared with the cost of a run.
+Message unusedBudgetWarning(const Scenario& scenario);
 
 void addDeadlineMetric(Listing<MeasureDef>& metrics);
 void addDeadlineSection(Listing<RunSection>& sections);

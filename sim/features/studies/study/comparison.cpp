@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/schedulers/rented/deadline_report.h"
 #include "core/files/runfile/load_scenario.h"
 #include "core/io/report/write_data.h"
 #include "core/results/sections/run_sections.h"
@@ -110,6 +111,7 @@ Status chooseRankMetric(std::vector<SweepPlan>& sweeps, const ComparisonRequest&
             return request.rankBy.empty() ? failureAt("comparison.rankBy", known.error().cause)
                                           : caller.blame("rank-by", known.error().cause);
         each.rankBy = RankMetric(name).name;
+        if (const Message unused = unusedBudgetWarning(*each.base); !unused.empty()) caller.warn(unused);
         if (second.empty()) continue;
         each.paretoWith = RankMetric(second).name;
         if (ranges::count(each.measures, each.paretoWith) == 0) each.measures.push_back(each.paretoWith);

@@ -176,7 +176,12 @@ ReportSection verdictAmong(std::vector<ComparedEntrant> ranked, const std::strin
                [&](const ComparedEntrant& a, const ComparedEntrant& b) { return isAheadOf(metric, a.ranked(), b.ranked()); });
     const ComparedEntrant& best = ranked.front();
     const auto mine = ranges::find(ranked, own, &ComparedEntrant::name);
-    const ComparedEntrant& worst = mine != ranked.end() && valueOf(*mine) != valueOf(best) ? *mine : ranked.back();
+    // One that is ahead only by breaking a constraint must be named, or the best would seem to lead them all.
+    const auto unfair =
+        ranges::find_if(ranked, [&](const ComparedEntrant& each) { return metric.isBetter(valueOf(each), valueOf(best)); });
+    const ComparedEntrant& worst = mine != ranked.end() && valueOf(*mine) != valueOf(best) && unfair == ranked.end() ? *mine
+                                   : unfair != ranked.end()                                                          ? *unfair
+                                                            : ranked.back();
     const bool allTie = valueOf(best) == valueOf(worst) && best.ranked().met == worst.ranked().met;
     const LeastMakespan least = leastMakespanAmong(ranked);
     Message verdict = allTie ? Message("All %1 are equal in %2: %3%4.", {ranked.size(), metric.title, metric.text(valueOf(best)),

@@ -95,7 +95,7 @@ bool dropBrokenLeaders(std::vector<std::size_t>& field, const RankMetric& metric
         entrant(std::ranges::min(field, [&](std::size_t a, std::size_t b) { return isAheadOf(metric, entrant(a), entrant(b)); }));
     return std::erase_if(field, [&](std::size_t s) {
                const bool leads = entrant(s).met < best.met && !metric.isBetter(best.value, entrant(s).value);
-               if (leads) ranking.ranks[s] = {.broken = ranking.ranks[s].broken};
+               if (leads) ranking.ranks[s] = {.steady = ranking.ranks[s].steady, .broken = ranking.ranks[s].broken};
                return leads;
            }) > 0;
 }

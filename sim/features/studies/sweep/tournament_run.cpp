@@ -143,6 +143,8 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
         if (const Status known = checkMeasureName(**scenario, question.rankBy); !known)
             return failureAt("rankBy", known.error().cause);
         if (!warn) continue;
+        if (const Message unused = unusedBudgetWarning(**scenario); !unused.empty())
+            warn(Message("%1: %2", {question.caseName(c), unused}));
         if (const ScenarioFile& own = question.workflowOf(c); question.clusterOf(c).nodesFactor < 1)
             if (const Result<Platform> whole = resolvePlatform(own.platform, own.baseFolder, own.seed))
                 if (const Message kept = keptNodesPhrase(*whole, (*scenario)->file); !kept.empty())
