@@ -8117,6 +8117,10 @@
         <source>best</source>
         <translation>最佳</translation>
     </message>
+    <message>
+        <source>misses the deadline or the budget</source>
+        <translation>未满足截止时间或预算</translation>
+    </message>
 </context>
 <context>
     <name>TrainingCharts</name>

@@ -578,6 +578,8 @@
   <translation>%1 个步骤带有条件，按会运行计</translation></message>
 <message><source>%1 %plural{step runs a template from another file and counts as one task|steps run templates from other files and count as one task each}1</source>
   <translation>%1 个步骤使用其他文件中的模板，各算一个任务</translation></message>
+<message><source>%1 %plural{sub-result counts|sub-results count}1 only within the time of the parent sample</source>
+  <translation>%1 个子结果只计入其父样本的时间</translation></message>
 <message><source>%1 %plural{takes|take}2 about %3, for %4.</source>
   <translation>%1 约需 %3，费用 %4。</translation></message>
 <message><source>%1 %plural{task asks for a part of a core, which is rounded up to a whole one|tasks ask for parts of cores, which are rounded up to whole ones}1</source>
@@ -998,8 +1000,8 @@
   <translation>%2 内正常事件占 %1，对应的错误预算为 %3 min</translation></message>
 <message><source>%1 has %2 labels for %3 classes, so %select{it is not used|they may be wrong}4.</source>
   <translation>%1 有 %2 个标签，而模型有 %3 个类别，因此%select{不使用它|标签可能有误}4。</translation></message>
-<message><source>%1 has %2 tasks of %3 instead of %4, including the new %5%select{|, and more tasks of %7 other %plural{step|steps}7}6.</source>
-  <translation>%1 中 %3 的任务从 %4 个增至 %2 个，包括新增的 %5%select{|；另有 %7 个步骤的任务也变多了}6。</translation></message>
+<message><source>%1 has %2 tasks of %3 instead of %4, including the extra %5%select{|, and more tasks of %7 other %plural{step|steps}7}6.</source>
+  <translation>%1 中 %3 的任务有 %2 个而不是 %4 个，包括多出的 %5%select{|；另有 %7 个步骤的任务也更多}6。</translation></message>
 <message><source>%1 has a decimal comma; write %2 with a point</source>
   <translation>%1 用逗号作小数点；请写成 %2</translation></message>
 <message><source>%1 has a lower priority and is stopped for it.</source>
@@ -1046,8 +1048,6 @@
   <translation>%1 已经记录了自己的状态，而一道练习只有一次快照</translation></message>
 <message><source>%1 has run 60,000 times, and does not finish</source>
   <translation>%1 已运行 60,000 次，仍无法完成</translation></message>
-<message><source>%1 has the new %plural{step|steps}3 %2.</source>
-  <translation>%1 有新步骤 %2。</translation></message>
 <message><source>%1 has two values at the time %2</source>
   <translation>%1 在时刻 %2 有两个值</translation></message>
 <message><source>%1 has used up its attempts (%2), so the loop gives up</source>
@@ -1956,6 +1956,8 @@
   <translation>%1；客户端忽略了 %2，因为回复必须在“in_reply_to”中给出请求的编号，reply() 会设置它</translation></message>
 <message><source>%1; a fault that has not healed may be the reason</source>
   <translation>%1；原因可能是某个故障尚未恢复</translation></message>
+<message><source>%1; add %2 to today's %3, of which %4 can go.</source>
+  <translation>%1；在现有 %3 个的基础上增加 %2 个，现有的可以去掉 %4 个。</translation></message>
 <message><source>%1; add %2 to today's %3.</source>
   <translation>%1；需在现有的 %3 个之外增加 %2 个。</translation></message>
 <message><source>%1; allowing for the simulation's error, the limit lies between %2 and %3.</source>
@@ -2278,10 +2280,10 @@
   <translation>%select{|约}2第 %1 个月</translation></message>
 <message><source>%select{|starts|traffic|storage|requests|electricity|paid by the system}1</source>
   <translation>%select{|节点启动|流量|存储|存储请求|电费|系统支付}1</translation></message>
+<message><source>%select{|the extra step |the missing step |}2%1</source>
+  <translation>%select{|多出的步骤 |缺少的步骤 |}2%1</translation></message>
 <message><source>%select{|the fast node }2%1 stays idle for %3%select{, although tasks wait| after its repair}4</source>
   <translation>%select{|快速节点 }2%1 %select{在有任务等待时|在修复后}4仍空闲了 %3</translation></message>
-<message><source>%select{|the new step |the dropped step |}2%1</source>
-  <translation>%select{|新增步骤 |已去掉的步骤 |}2%1</translation></message>
 <message><source>%select{|weights: }1%2</source>
   <translation>%select{|weights：}1%2</translation></message>
 <message><source>%task begins on %node, where worker %other is: the master has ordered this superstep of all workers.</source>
@@ -4160,6 +4162,8 @@
   <translation>没有真值就看不出标注员共同的错误：实际会低于拟合的结果。</translation></message>
 <message><source>Estimates</source>
   <translation>耗时估计</translation></message>
+<message><source>Even under %1, %2 % of the requests fail. Latencies count only the answered ones.</source>
+  <translation>即使在 %1 下，也有 %2% 的请求失败。延迟只统计得到响应的请求。</translation></message>
 <message><source>Even with %1, %2.</source>
   <translation>即使采用 %1，%2。</translation></message>
 <message><source>Event</source><comment>of a process</comment>
@@ -4998,6 +5002,8 @@
   <translation>一种解法</translation></message>
 <message><source>Only %1 finished every run that counts.</source>
   <translation>只有 %1 跑完了所有计入的运行。</translation></message>
+<message><source>Only %1 has the %plural{step|steps}3 %2.</source>
+  <translation>只有 %1 有步骤 %2。</translation></message>
 <message><source>Only %1 has the scenario's parameters.</source>
   <translation>只有 %1 使用场景中的参数。</translation></message>
 <message><source>Only %1 of today's nodes, and of any that are added, are taken to be usable.</source>
@@ -5458,6 +5464,8 @@
   <translation>飞地中的减速倍数</translation></message>
 <message><source>Slowdown of %1</source>
   <translation>%1 变慢</translation></message>
+<message><source>Smaller sizes keep the first nodes of the platform's list, so list the fastest first.</source>
+  <translation>较小的规模保留平台列表中靠前的节点，因此请把最快的列在前面。</translation></message>
 <message><source>So far: </source>
   <translation>目前：</translation></message>
 <message><source>So few inputs cannot keep %1 workers busy, so all figures are for %2.</source>
@@ -5928,6 +5936,8 @@
   <translation>输入来自磁盘，而磁盘速度会变化，因此范围较宽。</translation></message>
 <message><source>The inputs have about the same size, so the effect of the size is not known.</source>
   <translation>各输入的大小基本相同，因此不知道大小有何影响。</translation></message>
+<message><source>The inputs have no size in bytes, so the effect of the size is not known.</source>
+  <translation>输入没有以字节计的大小，因此大小的影响未知。</translation></message>
 <message><source>The instance on %node is drained, and shuts down.</source>
   <translation>%node 上的实例已排空，随即关闭。</translation></message>
 <message><source>The job ends at %1 instead of %2.</source><comment>player</comment>
@@ -6038,6 +6048,8 @@
   <translation>日志记录的 %1 为 %2；这里的数值（包括现有节点的）都是按指定的%select{需求|加速比}3作出的预测。</translation></message>
 <message><source>The log records a mean wait of %1 and a p95 wait of %2%select{| on its own %5 nodes}4. %3</source>
   <translation>日志记录的平均等待为 %1，p95 等待为 %2%select{|（在其自身的 %5 个节点上）}4。%3</translation></message>
+<message><source>The log records a utilisation of %1 where its replay gives %2, and the plan does not correct that.</source>
+  <translation>日志记录的利用率为 %1，其回放则为 %2，规划没有对此修正。</translation></message>
 <message><source>The log uses more cores than this cluster has, so its record can only lengthen the predicted waits.</source>
   <translation>日志使用的核心多于此集群所有，因此其记录只会延长预测的等待时间。</translation></message>
 <message><source>The log's own executors are paid only while they existed, and those of other sizes for the whole run.</source>
@@ -13620,6 +13632,8 @@
   <translation>服务</translation></message>
 <message><source>service: 'script' must be a file such as balancer.lua</source>
   <translation>service：“script”必须是文件，例如 balancer.lua</translation></message>
+<message><source>service: an instance of '%1' uses only %2 of its node's %3 cores, as the tier's 'cores' says</source>
+  <translation>服务：按该层的“cores”，“%1”的一个实例只使用其节点 %3 个核心中的 %2 个</translation></message>
 <message><source>service: give either 'balancer' or 'script'</source>
   <translation>service：“balancer”和“script”只能给出一个</translation></message>
 <message><source>service: the cluster has no node for an instance</source>
@@ -14510,6 +14524,8 @@
   <translation>未使用假定的%select{拆分|测试}1：该文件不是测试报告</translation></message>
 <message><source>the assumed cores are not used: every task states its own</source>
   <translation>未使用假定的核数：每个任务都已给出</translation></message>
+<message><source>the assumed deadline is not used: every task has its own</source>
+  <translation>未使用假定的截止时间：每个任务都有自己的截止时间</translation></message>
 <message><source>the assumed demand is not used: the file has no jobs that arrive over time</source>
   <translation>未使用假设的需求：文件中没有随时间到达的作业</translation></message>
 <message><source>the assumed dependencies are not used for this file</source>
@@ -14584,6 +14600,8 @@
   <translation>瓶颈每秒处理 %1 个请求，而不是 %2 个</translation></message>
 <message><source>the budget ends the run earlier</source>
   <translation>预算用完，运行会提前结束</translation></message>
+<message><source>the budget has no effect on the ranking, because %select{the prices are in %2|there are no prices}1</source>
+  <translation>预算对排名不起作用，因为%select{价格的货币是 %2|没有价格}1</translation></message>
 <message><source>the budget of %1 pays for no node</source>
   <translation>预算（%1）不够一个节点</translation></message>
 <message><source>the build files include each other without end</source>
@@ -16012,6 +16030,8 @@
   <translation>日志中的任期不会下降，服务器自己的任期也不小于其中最后一个</translation></message>
 <message><source>the test had %select{|up to }1%2 requests a second, and%select{| in a quiet period}1 a median of %3 and a p%4 of %5; the work is drawn lognormal with these times, which include queueing, so latencies may come out too long</source>
   <translation>测试中每秒%select{有|最多有}1 %2 个请求，%select{|空闲时段的}1中位数为 %3，p%4 为 %5；处理时间按这些值从对数正态分布中随机选取，其中包含排队，因此延迟可能偏长</translation></message>
+<message><source>the test's mean of %1 is far above its median of %2, so a few requests were very slow; the work is drawn lognormal with these two times, and high percentiles are uncertain</source>
+  <translation>测试的均值 %1 远高于中位数 %2，说明少数请求非常慢；工作量按这两个时间以对数正态分布抽取，高百分位数不确定</translation></message>
 <message><source>the tests of a split file share its set-up time, although each worker may need all of it</source>
   <translation>拆分后的各个测试分摊文件的准备时间，但实际上每个工作节点可能都需要全部准备时间</translation></message>
 <message><source>the text %1 must be in double quotes</source>

@@ -74,6 +74,7 @@ private:
 
     static TestRunner runnerOf(const XmlElement& root, const XmlElement& suite) {
         if (suite.text("name") == "pytest") return TestRunner::pytest;
+        if (suite.text("xsi:noNamespaceSchemaLocation").contains("surefire")) return TestRunner::maven;
         if (root.text("name") == "jest tests") return TestRunner::jest;
         if (root.find("id") != nullptr && root.text("id").empty()) return TestRunner::playwright;
         if (suite.text("name") == "Root Suite" && suite.text("file").find(".cy.") != std::string::npos)

@@ -41,7 +41,7 @@ public:
     void addComputing(const Message& name, const TaskGraph& graph, TaskId task, double amount) {
         const std::string_view kind = graph.kindName(graph.kind(task));
         if (sidesOfKind_.empty()) return add(name, amount);
-        add(Message("%select{|the new step |the dropped step |}2%1", {shortStepName(kind), sidesOfKind_.at(kind)}), amount);
+        add(Message("%select{|the extra step |the missing step |}2%1", {shortStepName(kind), sidesOfKind_.at(kind)}), amount);
     }
 
     [[nodiscard]] std::vector<GapPart> parts() const {
@@ -127,7 +127,7 @@ void splitCoreTime(const Run& run, int sign, GapLedger& ledger) {
     enum Demand : std::size_t { computes, fetches, isReady, kDemands };
     const TaskGraph& graph = *run.scenario->graph;
     const std::vector<ScheduledTask> tasks = taskScheduleOf(run);
-    std::vector<std::tuple<Time, Demand, double>> changes{{endOfWork(run), computes, 0}};
+    std::vector<std::tuple<Time, Demand, double>> changes;
     for (std::size_t index = 0; index < tasks.size(); ++index) {
         const ScheduledTask& task = tasks[index];
         for (const auto& [begin, end, demand] : {std::tuple(task.ready, task.fetchBegin, isReady),
@@ -146,7 +146,9 @@ void splitCoreTime(const Run& run, int sign, GapLedger& ledger) {
     std::array<double, kDemands> demanded{};
     std::vector<std::array<double, kDemands + 1>> seconds(chain.size());  // by step of the critical path; the last is the rest
     std::size_t step = 0;
-    Time now;
+    Time now = changes.empty() ? Time::zero() : std::get<Time>(changes.front());
+    const Time last = changes.empty() ? Time::zero() : std::get<Time>(changes.back());
+    ledger.add(Text("time outside the tasks"), sign * (now + (endOfWork(run) - last)).seconds());
     for (const auto& [time, demand, change] : changes) {
         while (step + 1 < chain.size() && chain[step].end < time) ++step;
         double left = cores;

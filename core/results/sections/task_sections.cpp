@@ -87,11 +87,13 @@ void addWorkMetrics(MetricTable& table, const RunSectionInput& input) {
 
 void addBoundMetrics(MetricTable& table, const RunSectionInput& input) {
     const Metrics& m = input.measures.metrics();
-    if (input.isForPage()) table.addDetail(Text("all tasks on the best single node"), seconds(m.serialSeconds));
+    const bool areSlowed = !input.scenario().file.taskChanges.contention.steps.empty();  // alone, the tasks would be shorter
+    if (input.isForPage() && !areSlowed) table.addDetail(Text("all tasks on the best single node"), seconds(m.serialSeconds));
     // Runs saved before one worker was measured alone have the sum of their tasks' times.
-    table.addDetail(input.run().world != WorldKind::real ? Text("speed-up over the best single node")
-                    : input.run().cpuSeconds > 0         ? Text("speed-up over one worker alone")
-                                                         : Text("speed-up over the tasks one by one"),
+    table.addDetail(areSlowed                              ? Text("speed-up over the tasks one by one")
+                    : input.run().world != WorldKind::real ? Text("speed-up over the best single node")
+                    : input.run().cpuSeconds > 0           ? Text("speed-up over one worker alone")
+                                                           : Text("speed-up over the tasks one by one"),
                     m.speedup);
     table.addDetail(Text("efficiency"), m.efficiency);
     if (input.run().complete() && m.committed < m.tasks) return;  // the bounds count the dropped tasks too

@@ -137,6 +137,17 @@ std::vector<std::uint32_t> rowsOfNodes(const Scenario& scenario, const std::vect
             ++taken;
         }
     }
+    // A larger cluster calls the copies of a node NAME_2, NAME_3 and so on. They take the row that names their original.
+    for (std::size_t n = 0; n < rowOf.size(); ++n) {
+        const std::string& name = platform.node(NodeId(n)).name;
+        const std::size_t mark = name.find_last_not_of("0123456789");
+        if (mark + 1 >= name.size() || mark == std::string::npos || name[mark] != '_' ||
+            (rowOf[n] != Tariff::kNoRow && !rows[rowOf[n]].kind.on.empty()))
+            continue;
+        const auto row =
+            ranges::find_if(rows, [&](const Row& each) { return ranges::count(each.kind.on, name.substr(0, mark)) > 0; });
+        if (row != rows.end() && row->kind.count == 0) rowOf[n] = static_cast<std::uint32_t>(row - rows.begin());
+    }
     return rowOf;
 }
 

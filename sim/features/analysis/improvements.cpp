@@ -47,17 +47,24 @@ Improvement smallerRequests(const RunAnalysis& analysis) {
 }
 
 std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
-    constexpr std::size_t kTriedSteps = 3;
+    constexpr std::size_t kFewTasks = 100;
     const Scenario& scenario = *analysis.run->scenario;
+    const std::size_t triedSteps = scenario.graph->taskCount() <= kFewTasks ? 8 : 3;
     std::vector<Improvement> changes;
     const std::uint32_t own = analysis.own.workers, enough = analysis.enough ? analysis.enough->workers : UINT32_MAX;
-    if (const std::uint32_t more = std::min(2 * own, enough); more != own)
-        changes.push_back(changeOfWorkers({.workers = more, .settings = {analysis.settingOf(more)}}, analysis));
+    std::uint32_t more = std::min(2 * own, enough);
+    // A size on the way may gain more, as where tasks slow each other or data moves.
+    const auto goal = ranges::find(analysis.curve, more, &WorkerPoint::workers);
+    double least = goal != analysis.curve.end() && goal->time < analysis.own.time ? goal->time : 0;
+    for (const auto [low, high] = std::pair(std::min(own, more), std::max(own, more)); const WorkerPoint& point : analysis.curve)
+        if (low < point.workers && point.workers < high && point.time < least)
+            std::tie(more, least) = std::pair(point.workers, point.time);
+    if (more != own) changes.push_back(changeOfWorkers({.workers = more, .settings = {analysis.settingOf(more)}}, analysis));
     if (scenario.system != nullptr || analysis.recordedWaits) return changes;
     // The step that has most work may help even if it is not on the path, whose tasks wait for it to free a core.
     std::vector<std::string> names;
     for (const auto& [steps, most] :
-         {std::pair(&analysis.pathSteps, kTriedSteps), {&analysis.loadSteps, analysis.isOfLoad() ? kTriedSteps : 1}})
+         {std::pair(&analysis.pathSteps, triedSteps), {&analysis.loadSteps, analysis.isOfLoad() ? triedSteps : 1}})
         for (const StepTotal& step : std::span(*steps).first(std::min(steps->size(), most)))
             if (ranges::count(names, step.name) == 0) names.push_back(step.name);
     const auto addOfStep = [&](const Text& pattern, const std::string& step, const Setting& setting) {

@@ -93,7 +93,7 @@ Message newStepsSentence(const ReplayedRecord& slower, const ReplayedRecord& fas
     std::vector<std::string> names;
     for (const StepTotal& step : timesBySteps(graph, added)) names.push_back(step.name);
     return names.empty() ? Message()
-                         : Message("%1 has the new %plural{step|steps}3 %2.", {slower.name, listOfSteps(names), names.size()});
+                         : Message("Only %1 has the %plural{step|steps}3 %2.", {slower.name, listOfSteps(names), names.size()});
 }
 
 // A step with more tasks has more work, although none of its tasks may be slower. Names the step that gains most by them.
@@ -123,7 +123,8 @@ Message moreTasksSentence(const ReplayedRecord& slower, const ReplayedRecord& fa
     if (steps.empty()) return {};
     const Step& most = std::ranges::max_element(steps, {}, [](const auto& each) { return each.second.addedWork; })->second;
     return Message(
-        "%1 has %2 tasks of %3 instead of %4, including the new %5%select{|, and more tasks of %7 other %plural{step|steps}7}6.",
+        "%1 has %2 tasks of %3 instead of %4, including the extra %5%select{|, and more tasks of %7 other "
+        "%plural{step|steps}7}6.",
         {slower.name, most.after, shortStepName(kindTitleOf(graph, most.added)), most.before,
          shortStepName(graph.name(most.added)), steps.size() > 1, steps.size() - 1});
 }

@@ -71,7 +71,8 @@ std::string overviewHtml(const ReportView& view) {
     std::string out = "<div class=\"key\">\n" + keyTile(secondsText(m.makespan), view.say(Text("Makespan"))) +
                       keyTile(std::to_string(m.committed) + " / " + std::to_string(m.tasks), view.say(Text("Tasks committed"))) +
                       keyTile(view.percent(m.utilisation), view.say(Text("Utilisation")));
-    if (m.speedup > 0 || view.run.scenario->system == nullptr)
+    // Tasks that slow each other would be shorter on one core.
+    if ((m.speedup > 0 || view.run.scenario->system == nullptr) && view.run.scenario->file.taskChanges.contention.steps.empty())
         out +=
             keyTile(formatNumber(m.speedup, 3) + " ×", view.say(Message("Speed-up on %1 cores", {view.platform.totalCores()})));
     if (least > 0) out += keyTile(formatNumber(m.makespan / least, 3) + " ×", view.say(Text("of the least possible time")));

@@ -67,10 +67,18 @@ private:
         };
         const bool hasAlike = ranges::any_of(nodes_, isAlike);
         std::set<std::pair<std::uint32_t, std::string_view>> seen;
-        for (const PodNode& own : nodes_) {
-            if (own.isControlPlane || (hasAlike && !isAlike(own)) || !seen.emplace(own.type, zoneLabelOf(own.labels)).second)
+        std::set<std::string_view> zonesWithAlike;
+        for (const PodNode& own : nodes_)
+            if (isAlike(own)) zonesWithAlike.insert(zoneLabelOf(own.labels));
+        for (const PodNode& there : nodes_) {
+            // A zone without such a node gets a copy of one from elsewhere.
+            const bool borrows = hasAlike && !zonesWithAlike.contains(zoneLabelOf(there.labels));
+            const PodNode& own = borrows ? *ranges::find_if(nodes_, isAlike) : there;
+            if (there.isControlPlane || (hasAlike && !isAlike(own)) || !seen.emplace(own.type, zoneLabelOf(there.labels)).second)
                 continue;
             PodNode& node = made.all.emplace_back(own);
+            for (const auto& [key, value] : there.labels)
+                if (key.ends_with("/zone")) node.labels[key] = value;
             const InstanceType size = sizeOf(own);
             const double memory = offer.memory > 0 ? offer.memory : size.memory / size.cores * offer.cores;
             node.allocatable[kPodCpu] = std::max(0.0, 1000.0 * offer.cores - own.reserved[kPodCpu]);

@@ -34,7 +34,7 @@ public:
         const Mix& mix = purchase.answer().mix;
         PodSnapshot chosen = snapshotAt(mix, terms_.growth.factorAfter(terms_.horizon));
         const PodPacking packing = packPods(chosen.problem, progress_);
-        const std::size_t stranded = question_.losesZone ? 0 : leftAfterLoss(chosen.problem, progress_);
+        const std::size_t stranded = question_.losesZone ? 0 : leftAfterLoss(withoutReclaimed(chosen.problem, mix), progress_);
         for (std::uint32_t& most : chosen.problem.mostAdded) most = most > 0 || purchase.answer().isToday() ? kNoPlace : 0;
         if (purchase.answer().isToday()) chosen.problem.isAddable = snapshot_.problem.isAddable;
         const PodAnswer answer = podAnswerOf(std::move(chosen), packing, progress_);
@@ -100,7 +100,13 @@ private:
         return grown;
     }
 
-    // The pods need a place while reclaimed nodes are away: three times as many as on average, and at least one.
+    [[nodiscard]] PackingProblem withoutReclaimed(PackingProblem problem, const Mix& mix) const {
+        for (std::size_t i = 0; i < mix.size(); ++i)
+            if (terms_.offers[i].isSpot) problem.mostAdded[types_[i]] -= terms_.offers[i].reclaimedOf(mix[i]);
+        return problem;
+    }
+
+    // The pods need a place while reclaimed nodes are away.
     [[nodiscard]] MixOutcome outcomeOf(const Mix& mix, double demand, bool reclaims) const {
         if (progress_.cancelled()) return {true, true, true};
         if (demand * question_.demand.total() * static_cast<double>(snapshot_.podNames.size()) > kMaxPackedPods)
@@ -108,8 +114,7 @@ private:
                     .strain = HUGE_VAL,
                     .cause = Message("more than %1 pods", {kMaxPackedPods})};
         PodSnapshot grown = snapshotAt(mix, demand);
-        for (std::size_t i = 0; i < mix.size() && reclaims; ++i)
-            if (terms_.offers[i].isSpot) grown.problem.mostAdded[types_[i]] -= terms_.offers[i].reclaimedOf(mix[i]);
+        if (reclaims) grown.problem = withoutReclaimed(std::move(grown.problem), mix);
         const auto left = static_cast<double>(podsLeftOver(grown.problem, question_, progress_) + grown.unfit);
         return {left == 0, left == 0, left == 0, {left, left, left}, left};
     }

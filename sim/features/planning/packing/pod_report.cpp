@@ -124,6 +124,8 @@ private:
         held += lossClause();
         const std::uint32_t added = answer_.addedNodes(question_);
         if (today_ == 0) return Message("%1.", {held});
+        if (added > 0 && today_ + added > required_)
+            return Message("%1; add %2 to today's %3, of which %4 can go.", {held, added, today_, today_ + added - required_});
         return added > 0 ? Message("%1; add %2 to today's %3.", {held, added, today_})
                          : Message("%1; today there %plural{is|are}2 %2.", {held, today_});
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <cmath>
+#include <limits>
 #include <map>
 #include <span>
 #include <tuple>
@@ -25,7 +26,8 @@ namespace {
 constexpr std::size_t kMaxTriedKinds = 8, kMaxAddingSteps = 8, kMaxDoublings = 3;
 constexpr double kMaxNodesOfStep = 10'000;
 constexpr double kLeastGainOfLongLog = 0.02;  // as a share of the best; a kind that gains less is not tried again
-constexpr std::uint32_t kStepsToDouble = 4;   // steps that double the nodes of one kind
+constexpr std::uint32_t kMostAloneOverMixed = 8;
+constexpr std::uint32_t kStepsToDouble = 4;  // steps that double the nodes of one kind
 
 double costRate(const PlanOutcome& cell) { return cell.cost / cell.length; }
 
@@ -149,15 +151,30 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
             if (gain(tried[i]) < kLeastGainOfLongLog * gain(*best)) offers.erase(offers.begin() + static_cast<std::ptrdiff_t>(i));
         present = *best;
     }
-    // A step may have ended a wave with a node that later steps have made needless, so fewer nodes of one kind may do.
-    const bool mixesKinds = ranges::any_of(added, [&](const AddedNodes& each) { return each.like != added.front().like; });
-    for (std::size_t i = 0;
-         i < offers.size() && mixesKinds && !subject.isJobQueue && present && isSafe(*present) && countOfNodes(added) > 1; ++i) {
-        std::vector<AddedNodes> list;
-        addEvenly({offers[i].like, countOfNodes(added) - 1, offers[i].type}, subject, list);
-        const std::optional<PlanOutcome> tried = runner.outcome(requestOf(list));
-        if (tried && isSafe(*tried) && tried->nodes < present->nodes && costRate(*tried) <= costRate(*present))
-            std::tie(added, present) = std::pair(list, tried);
+    // Work that runs in waves misleads single steps, so each kind is also tried alone, with the fewest nodes that are enough.
+    const bool triesKindsAlone =
+        !subject.isJobQueue && !subject.isCostly() && !added.empty() && offers.size() > 1 && present && isSafe(*present);
+    for (std::size_t i = 0; i < offers.size() && triesKindsAlone; ++i) {
+        const auto listOf = [&](std::uint32_t count) {
+            std::vector<AddedNodes> list;
+            addEvenly({offers[i].like, count, offers[i].type}, subject, list);
+            return list;
+        };
+        const auto outcomeOf = [&](std::uint32_t count) {
+            return runner.outcome(requestOf(listOf(count))).value_or(PlanOutcome{});
+        };
+        std::uint32_t tooFew = 0, enough = kMostAloneOverMixed * countOfNodes(added);
+        if (!isSafe(outcomeOf(enough))) continue;
+        while (enough - tooFew > 1) {
+            const std::uint32_t middle = (tooFew + enough) / 2;
+            (isSafe(outcomeOf(middle)) ? enough : tooFew) = middle;
+        }
+        const PlanOutcome alone = outcomeOf(enough);
+        const bool isFewer = alone.nodes < present->nodes && alone.comparedCost <= present->comparedCost;
+        if (question.objective && question.objective->name == "nodes"
+                ? alone.nodes < present->nodes
+                : isFewer || alone.comparedCost < 0.99 * present->comparedCost)
+            std::tie(added, present) = std::pair(listOf(enough), alone);
     }
     if (added.empty() || runner.stopped()) return std::nullopt;
     return Setting{kClusterAdd, addedNodesText(added)};
@@ -218,9 +235,14 @@ std::optional<Setting> chooseNodes(PlanRunner& runner) {
     const double fewest =
         question.growsSizes && !subject.isJobQueue ? 1 : settingNumber(std::ranges::min(sizes->values, {}, settingNumber));
     const RunRequest today{question.pointWith({{kClusterNodes, settingText(nodes)}}), 0, 1};
+    // A limit on the cost must not hide the steps that lead to cheaper nodes.
+    PlanQuestion unlimited = question;
+    for (PlanGoal& goal : unlimited.goals)
+        if (goal.measure.isCost() && goal.wantsLess()) goal.limit = std::numeric_limits<double>::max();
+    PlanRunner judge = runner.judgingBy(unlimited);
     const bool shrinks = question.choosesKinds() && question.variesOnlyNodes() && fewest < nodes &&
-                         runner.outcome(today).value_or(PlanOutcome{}).enough;
-    std::optional<Setting> chosen = shrinks ? chooseRemovedNodes(runner) : chooseAddedNodes(runner);
+                         judge.outcome(today).value_or(PlanOutcome{}).enough;
+    std::optional<Setting> chosen = shrinks ? chooseRemovedNodes(judge) : chooseAddedNodes(judge);
     const Result<MeasuredCluster>& cluster = subject.variation->cluster(nullptr);
     if (fewest >= nodes || !cluster || !keepsFastestNodes(*subject.file, *cluster)) return chosen;
     return Setting{kClusterAdd, (chosen ? chosen->value + " " : "") + kSlowestNodes};

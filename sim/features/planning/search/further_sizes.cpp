@@ -34,6 +34,10 @@ public:
         if (cells_[best].fixed && question_.limitsEnd() && !subject_.isCostly() &&
             (!subject_.file->taskChanges.contention.steps.empty() || shortfall(cells_.back()) > shortfall(cells_[best]) + 0.01))
             for (const std::size_t upper : {best, best + 1}) bisectBelow(upper);
+        // Tasks that slow each other make the time rise between the sizes that save a wave.
+        if (cells_[best].fixed && question_.limitsEnd() && question_.growsSizes &&
+            !subject_.file->taskChanges.contention.steps.empty())
+            fill(fewest(), subject_.roomyNodes);
         const auto firstStable =
             static_cast<std::size_t>(ranges::find(cells_, false, &PlanOutcome::isOverloaded) - cells_.begin());
         if (more_.empty() && question_.growsSizes && firstStable < cells_.size()) addBelowOverloadedSystem(firstStable);

@@ -76,6 +76,9 @@ public:
     // The arguments must outlive the runner.
     PlanRunner(const PlanQuestion& question, RunCache& cache, Progress& progress);
 
+    // A runner on the same runs for a question with the same metrics.
+    [[nodiscard]] PlanRunner judgingBy(const PlanQuestion& question) const { return {question, *cache_, *progress_}; }
+
     [[nodiscard]] std::vector<PlanOutcome> outcomes(const std::vector<RunRequest>& requests);
     [[nodiscard]] std::optional<PlanOutcome> outcome(const RunRequest& request);
     // The outcome of `runs` runs, or of fewer as soon as too many have missed the goals.

@@ -77,7 +77,8 @@ private:
             chosen = search.bestWithin(budget);
             // A cluster that is to be replaced does not compete for the best use of a budget, since its own bill is not known.
             const MixOutcome* kept = terms_.today > 0 ? &outcomeOf(nothing, demand_) : nullptr;
-            if (chosen && kept != nullptr && (mayKeep || !terms_.seeksBest) && kept->cause.empty() &&
+            if (chosen && kept != nullptr && (mayKeep || !terms_.seeksBest) &&
+                (kept->cause.empty() || !outcomeOf(*chosen, demand_).cause.empty()) &&
                 ((kept->enough && !terms_.seeksBest) || kept->strain <= outcomeOf(*chosen, demand_).strain))
                 chosen = nothing;
         }

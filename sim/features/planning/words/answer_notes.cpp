@@ -18,6 +18,7 @@
 #include "core/scenario/workload/workload_sources.h"
 #include "core/schedule/scheduler.h"
 #include "core/systems/system.h"
+#include "sim/features/planning/subject/calibrate/past_replay.h"
 #include "sim/features/planning/subject/round_values.h"
 #include "sim/features/planning/words/remarks.h"
 
@@ -28,6 +29,9 @@ namespace {
 constexpr Text kLostFailures("This cluster lacks what %1 of the %2 stated failures name, so they are left out.");
 constexpr Text kFewRunsAffordable("Few runs were affordable%hint{; --runs buys more}.");
 constexpr Text kNeverRepaired("Failed nodes are never repaired, so the load must fit those that are left after a month.");
+constexpr Text kKeepsFirstNodes("Smaller sizes keep the first nodes of the platform's list, so list the fastest first.");
+constexpr Text kRecordedUtilisation(
+    "The log records a utilisation of %1 where its replay gives %2, and the plan does not correct that.");
 constexpr Text kFewerNotTried("Fewer nodes were not tried.");
 constexpr Text kMoreNotTried("More nodes were not tried, and may be faster still.");
 
@@ -112,6 +116,28 @@ bool mayOverlookDroppedTasks(const PlanQuestion& question) {
     return devices != nullptr && ranges::any_of(devices->all(), mayGoDown) && ranges::none_of(question.goals, countsThem);
 }
 
+// Whether a smaller size of a builder's nodes lacks one that is faster than one that it keeps.
+bool keepsSlowerNodes(const PlanResult& result) {
+    const PlanSubject& subject = *result.question.subject;
+    const Platform& platform = *subject.scenario->platform;
+    if (!std::holds_alternative<Spec>(subject.file->platform) || result.answer().nodes > subject.cluster.nodes ||
+        result.question.sizeAxis() == nullptr)
+        return false;
+    for (std::size_t n = 1; n < platform.nodeCount(); ++n)
+        if (platform.computes(NodeId(n)) && platform.node(NodeId(n)).speed > platform.node(NodeId(n - 1)).speed) return true;
+    return false;
+}
+
+// Empty unless a goal is on the utilisation, and the replay of the log is notably off in it.
+Message recordedUtilisationSentence(const PlanQuestion& question) {
+    constexpr double kNotableGap = 0.02;
+    const bool isAsked = ranges::any_of(question.goals, [](const PlanGoal& goal) { return goal.measure.name == "utilisation"; });
+    const std::optional<PastComparison> past =
+        isAsked && question.subject->run ? compareWithPast(*question.subject->run) : std::nullopt;
+    if (!past || std::abs(past->simulatedUtilisation - past->recordedUtilisation) < kNotableGap) return {};
+    return {kRecordedUtilisation, {percentPhrase(past->recordedUtilisation), percentPhrase(past->simulatedUtilisation)}};
+}
+
 }  // namespace
 
 Messages notesOnAnswer(const PlanResult& result) {
@@ -124,6 +150,8 @@ Messages notesOnAnswer(const PlanResult& result) {
         notes.push_back(Message("Only %1 of today's nodes, and of any that are added, are taken to be usable.",
                                 {Message(kInPercent, {formatNumber(100 * usable, 3)})}));
     if (Message ties = tiesSentence(result); !ties.empty()) notes.push_back(std::move(ties));
+    if (keepsSlowerNodes(result)) notes.emplace_back(kKeepsFirstNodes);
+    if (Message recorded = recordedUtilisationSentence(question); !recorded.empty()) notes.push_back(std::move(recorded));
     if (isChainOfOneSeed(result))
         notes.push_back(
             Message("The limit of %1 is that of the scenario's seed. Other seeds draw other tasks, and some end sooner.",
@@ -188,7 +216,7 @@ Messages notesOnAnswer(const PlanResult& result) {
 
 bool mayChangeDecision(const Message& note, const PlanResult& result) {
     return note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) || note.is(kNeverRepaired) ||
-           (note.is(kFewerNotTried) && result.isCutShort);
+           note.is(kKeepsFirstNodes) || note.is(kRecordedUtilisation) || (note.is(kFewerNotTried) && result.isCutShort);
 }
 
 }  // namespace loom

@@ -172,7 +172,9 @@ ReportSection commandsOfAnswer(const ClusterStudy& study, const PlanResult& resu
                 {answer.worstRun == answer.usualRun, runNoun(result.question, false), answer.runs}));
     section.command(commandOfCell(study, answer, answer.usualRun));
     if (answer.worstRun != answer.usualRun) section.command(commandOfCell(study, answer, answer.worstRun));
-    if (const std::size_t goal = chartedGoal(result); answer.fixed || answer.isOverloaded || answer.goals[goal].isByFormula)
+    // Where the plan has shared the links, the command does too.
+    if (const std::size_t goal = chartedGoal(result);
+        answer.bounds.sharedTime == 0 && (answer.fixed || answer.isOverloaded || answer.goals[goal].isByFormula))
         section.line(joinSentences(runBesidePlan(result, answer, goal, false)));
     for (const PolicyChange& change : result.policies) {
         section.line(Message("If you %1:", {policyPhrase(change)}));
