@@ -123,9 +123,9 @@ TEST_F(RealCommand, APlanHasTheSizeTheRangeAndTheMemory) {
     EXPECT_THAT(run(rate + " --set platform.memory=4GB").output, testing::StartsWith("9 instances"));
     EXPECT_THAT(run(rate + " --set platform.memory=1GB").errors, HasSubstr("no node can run it"));
     EXPECT_TRUE(run(plan + " --set workload.items=100000000").output.starts_with("1737 nodes"));
-    // Every further node makes so many items faster, so the search must end by itself.
-    EXPECT_THAT(run("plan job.json --set workload.items=1000000 --price '1 EUR' --budget '150 EUR' --no-assumptions").output,
-                testing::AllOf(testing::StartsWith("512 nodes"), HasSubstr("More nodes were not tried")));
+    // Every further node makes the items faster, until each has a core.
+    EXPECT_THAT(run("plan job.json --set workload.items=16000 --price '1 EUR' --budget '3 EUR' --no-assumptions").output,
+                testing::StartsWith("4000 nodes"));
 }
 
 // 10,000 items of a second on 84 cores take 120 rounds, however they are grouped.
@@ -136,13 +136,11 @@ TEST(PlanGoal, PartitionsOfItemsEndAsSingleItemsWould) {
 }
 
 TEST(PlanGoal, TheFastestSizeSaysWhereTheSearchEndsBeforeAllTasksHaveRoom) {
-    const auto fastest = [](const std::string& tasks) {
-        return clusterloom("plan 'items[items=" + tasks + ",max-partitions=3000,time=1min]' --scheduler fifo --price '1 EUR' " +
-                           "--budget '150 EUR' --no-assumptions")
-            .output;
-    };
-    EXPECT_THAT(fastest("3000"), HasSubstr("More nodes were not tried"));
-    EXPECT_THAT(fastest("300"), testing::AllOf(testing::StartsWith("300 nodes"), testing::Not(HasSubstr("not tried"))));
+    const std::string plan =
+        "plan 'items[items=1000,time=1min]' --scheduler fifo --price '1 EUR' --budget '150 EUR' --no-assumptions";
+    EXPECT_THAT(clusterloom(plan).output,
+                testing::AllOf(testing::StartsWith("1000 nodes"), testing::Not(HasSubstr("not tried"))));
+    EXPECT_THAT(clusterloom(plan + " --set workload.spread=0.01 --runs 2").output, HasSubstr("More nodes were not tried"));
 }
 
 TEST(PlanGoal, ALimitInAnotherUnitIsMetByTheSameTime) {

@@ -12,6 +12,7 @@ namespace loom {
 namespace {
 
 constexpr double kMaxGrowth = 64, kMaxGrownSize = kMostNodes - 1;  // a star's storage is one more node
+constexpr double kResolutionOfHugeSizes = 0.05;                    // as a share of the size; their runs take long
 constexpr std::size_t kMaxFilledSizes = 48;
 
 class SizeChooser {
@@ -86,7 +87,8 @@ public:
         if (more_.empty()) addBelowOverloadedSystem(leader);
         if (leader == 0 && !(question_.choosesKinds() && subject_.isJobQueue))
             add(subject_.isCostly() ? std::max(fewest(), std::floor(sizes_.front() / step_ / 2) * step_) : fewest());
-        if (largerMayBeBetter && !ofCost && sizes_[leader] < largest()) add(std::min(2 * sizes_[leader], largest()));
+        const double most = objective && objective->isEnd() && cells_[leader].fixed ? largestForSpeed() : largest();
+        if (largerMayBeBetter && !ofCost && sizes_[leader] < most) add(std::min(2 * sizes_[leader], most));
         // The size that also meets the deadline at the far end of a sample's range.
         if (const ModelError& error = subject_.errorOfEnd;
             more_.empty() && error.isKnown() && error.ratios.empty() && question_.limitsEnd())
@@ -113,6 +115,16 @@ private:
         const double roomy =
             subject_.roomyNodes > 0 ? 2 * std::max(subject_.roomyNodes, least) + subject_.cluster.nodes : HUGE_VAL;
         return std::min({roomy, kMaxGrowth * usual, kMaxGrownSize});
+    }
+
+    // Where one run stands for all, the fastest size is sought up to the one with room. Most schedulers weigh every node for
+    // every task.
+    [[nodiscard]] double largestForSpeed() const {
+        constexpr double kMostPairs = 1e8;
+        const double affordable = subject_.file->scheduler.name == "fifo"
+                                      ? kMaxGrownSize
+                                      : std::floor(kMostPairs / static_cast<double>(subject_.tasks + 1));
+        return std::max(largest(), subject_.isCostly() ? 0 : std::min({subject_.roomyNodes, affordable, kMaxGrownSize}));
     }
 
     // No fewer nodes like these keep up with the load, or do the work by the deadline.
@@ -163,7 +175,8 @@ private:
         const double overloaded = std::floor(cells_[upper - 1].bounds.coreLoad * sizes_[upper - 1] / step_) * step_;
         if (subject_.coreLoad >= 1 && sizes_[upper - 1] < overloaded && overloaded < sizes_[upper]) return add(overloaded);
         const double half = std::floor((sizes_[upper] - sizes_[upper - 1]) / step_ / 2) * step_;
-        if (2 * half > sizeResolutionAt(sizes_[upper - 1], subject_)) add(sizes_[upper - 1] + half);
+        const double coarse = sizes_[upper - 1] >= largest() ? kResolutionOfHugeSizes * sizes_[upper - 1] : 0;
+        if (2 * half > std::max(coarse, sizeResolutionAt(sizes_[upper - 1], subject_))) add(sizes_[upper - 1] + half);
     }
 
     // A system's partitions spread unevenly over some sizes, so one that is overloaded does not rule out the next smaller ones.
