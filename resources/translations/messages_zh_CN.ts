@@ -11721,7 +11721,7 @@
 <message><source>needs one size, such as "%1[%2=24h]"</source>
   <translation>需要且只能给出一个尺度，如 "%1[%2=24h]"</translation></message>
 <message><source>needs other types than today's</source>
-  <translation>需要与现有节点不同的类型</translation></message>
+  <translation>需要与现有节点不同的类别</translation></message>
 <message><source>needs recorded latencies; give a benchmark result with --benchmark</source>
   <translation>需要实测的延迟；请用 --benchmark 给出基准测试结果</translation></message>
 <message><source>needs requests that arrive over some time</source>
@@ -16031,7 +16031,7 @@
 <message><source>the test had %select{|up to }1%2 requests a second, and%select{| in a quiet period}1 a median of %3 and a p%4 of %5; the work is drawn lognormal with these times, which include queueing, so latencies may come out too long</source>
   <translation>测试中每秒%select{有|最多有}1 %2 个请求，%select{|空闲时段的}1中位数为 %3，p%4 为 %5；处理时间按这些值从对数正态分布中随机选取，其中包含排队，因此延迟可能偏长</translation></message>
 <message><source>the test's mean of %1 is far above its median of %2, so a few requests were very slow; the work is drawn lognormal with these two times, and high percentiles are uncertain</source>
-  <translation>测试的均值 %1 远高于中位数 %2，说明少数请求非常慢；工作量按这两个时间以对数正态分布抽取，高百分位数不确定</translation></message>
+  <translation>测试的均值 %1 远高于中位数 %2，说明少数请求非常慢；计算量按这两个时间以对数正态分布随机选取，高百分位数不确定</translation></message>
 <message><source>the tests of a split file share its set-up time, although each worker may need all of it</source>
   <translation>拆分后的各个测试分摊文件的准备时间，但实际上每个工作节点可能都需要全部准备时间</translation></message>
 <message><source>the text %1 must be in double quotes</source>

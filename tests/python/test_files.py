@@ -74,15 +74,19 @@ def dice(view):
             turn += random.randrange(2)
             view.place(task, nodes[turn % len(nodes)][0])
 """)
-        platform, state = "star[nodes=4,speeds=1Gf;2Gf;3Gf;0.5Gf]", random.getstate()
+        platform = "star[nodes=4,speeds=1Gf;2Gf;3Gf;0.5Gf]"
         printed = self.data("compare", GRAPHS[0], "--platform", platform, "--schedulers", path, "--repeat", 4)["rows"][0]
         own = clusterloom.compare(GRAPHS[0], [path], platforms=platform, repeat=4, jobs=2).json["rows"][0]
         self.assertGreater(printed["ci95"], 0)
         self.assertEqual((printed["makespan"], printed["ci95"]), (own["makespan"], own["ci95"]))
-        self.assertEqual(random.getstate(), state)
+        draws = set()
+        for _ in range(3):
+            clusterloom.run(GRAPHS[0], path, seed=1)
+            draws.add(random.random())
+        self.assertEqual(len(draws), 3, "the caller's random numbers must not start from the scenario's seed")
 
     def test_kept_results_are_not_used_after_a_metric_a_module_or_a_trace_has_changed(self):
-        self.write("s.json", {**RENTED, "begins": "2026-03-01 00:00", "power": {"nodes": [{"peak": 1000}], "carbon": "grid.csv"}})
+        self.write("s.json", {**RENTED, "begins": "2026-03-01 00:00", "power": {"nodes": [{"idle": 0, "peak": 1000}], "carbon": "grid.csv"}})
         files = {"own.py": "from helper import K\ndef own(run): return K + {}", "helper.py": "K = {}",
                  "grid.csv": "time,carbon\n2026-03-01 00:00,{}\n2026-03-01 12:00,5\n"}
         for name, text in files.items():

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "core/base/money_text.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/features/schedulers/rented/renting_schedulers.h"

@@ -171,7 +171,7 @@ TEST_F(SavedRun, StreamsNeedFormat14AndKeepTheirModelRevision) {
     RunControl control;
     ASSERT_TRUE(saveRun(*simulate(resolveScenario(file).value(), control).value(), path_.string()).ok());
     EXPECT_EQ(askSql(path_, "PRAGMA user_version"), 14);
-    EXPECT_EQ(askSql(path_, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'modelRevision'"), 6);
+    EXPECT_EQ(askSql(path_, "SELECT CAST(value AS INTEGER) FROM meta WHERE key = 'modelRevision'"), 7);
 }
 
 TEST_F(SavedRun, WhatVersion18WouldShowWithOtherNumbersNeedsFormat14) {
