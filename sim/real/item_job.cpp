@@ -110,6 +110,14 @@ WorkerSlowdown slowdownOf(const ItemSample& sample) {
     return found;
 }
 
+Message effectOfSizeSentence(const TimeOverSize& fit, const std::vector<double>& sizes) {
+    if (fit.slope > 0) return Message("The time grows by %1 with each MB of the input.", {formatDuration(1e6 * fit.slope)});
+    if (mean(sizes) == 0) return Message("The inputs have no size in bytes, so the effect of the size is not known.");
+    return std::sqrt(covarianceOf(sizes, sizes)) <= 0.05 * mean(sizes)
+               ? Message("The inputs have about the same size, so the effect of the size is not known.")
+               : Message("The size of an input makes little or no difference to its time.");
+}
+
 Messages warningsOn(const ItemSample& sample, const TimeOverSize& fit, bool isBusy) {
     constexpr double kWantedError = 0.1, kLeastSample = 10;
     const auto count = static_cast<double>(sample.together.size()), all = static_cast<double>(sample.sizes.size());
@@ -121,6 +129,12 @@ Messages warningsOn(const ItemSample& sample, const TimeOverSize& fit, bool isBu
             "The sample of %1 is too small to be sure of the mean within 10 %. Take about %2 inputs%hint{, with --sample %2}.",
             {sample.together.size(), formatNumber(needed, 15)}));
     }
+    const double longestRun = std::ranges::max(sample.together, {}, &ItemRun::elapsed).elapsed;
+    if (constexpr double kNotableShare = 0.1; longestRun - fit.longest > kNotableShare * std::max(fit.longest, 1.0))
+        warnings.push_back(
+            Message("One of the first inputs took %1, but far less when it ran again, so that counts as the program's "
+                    "start. If a cache made it faster, the prediction is too low.",
+                    {formatDuration(longestRun)}));
     if (isBusy)
         warnings.push_back(Message("The computer was busy: other programs took %1 of its cores, so the times may be too long.",
                                    {formatNumber(sample.otherCores, 2)}));
@@ -197,20 +211,11 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
         job.file.taskChanges.contention = {
             sample.workers, sample.workers, {{kItemKind, std::round(1000 * share) / 1000}}, {}, true};
     if (!slowdown.doubt.empty()) job.warnings.push_back(slowdown.doubt);
-    if (constexpr double kNotableShare = 0.1; longestRun - fit.longest > kNotableShare * std::max(fit.longest, 1.0))
-        job.warnings.push_back(
-            Message("One of the first inputs took %1, but far less when it ran again, so that counts as the program's "
-                    "start. If a cache made it faster, the prediction is too low.",
-                    {formatDuration(longestRun)}));
 
     job.findings = {
         Message("An input takes %1 on average, with a standard deviation of %2, and the longest of the sample took %3.",
                 {formatDuration(fit.mean), formatDuration(spread * fit.mean), formatDuration(longestRun)}),
-        fit.slope > 0      ? Message("The time grows by %1 with each MB of the input.", {formatDuration(1e6 * fit.slope)})
-        : mean(sizes) == 0 ? Message("The inputs have no size in bytes, so the effect of the size is not known.")
-        : std::sqrt(covarianceOf(sizes, sizes)) <= 0.05 * mean(sizes)
-            ? Message("The inputs have about the same size, so the effect of the size is not known.")
-            : Message("The size of an input makes little or no difference to its time."),
+        effectOfSizeSentence(fit, sizes),
         Message("While it runs, it keeps %1 of a core busy and needs at most %2 of memory.", {percentOf(cores), peak})};
     if (slowdown.factor)
         job.findings.push_back(*slowdown.factor < 1.005 ? Message("The %1 workers do not slow each other.", {sample.workers})

@@ -86,7 +86,8 @@ def dice(view):
         self.assertEqual(len(draws), 3, "the caller's random numbers must not start from the scenario's seed")
 
     def test_kept_results_are_not_used_after_a_metric_a_module_or_a_trace_has_changed(self):
-        self.write("s.json", {**RENTED, "begins": "2026-03-01 00:00", "power": {"nodes": [{"idle": 0, "peak": 1000}], "carbon": "grid.csv"}})
+        power = {"nodes": [{"idle": 0, "peak": 1000}], "carbon": "grid.csv"}
+        self.write("s.json", {**RENTED, "begins": "2026-03-01 00:00", "power": power})
         files = {"own.py": "from helper import K\ndef own(run): return K + {}", "helper.py": "K = {}",
                  "grid.csv": "time,carbon\n2026-03-01 00:00,{}\n2026-03-01 12:00,5\n"}
         for name, text in files.items():

@@ -32,6 +32,17 @@ std::string pathOfModule(const FilesBeside& beside, const std::string& folder, c
     return module.empty() || folder.empty() || folder == "../" || !beside.hasFolder(folder + module) ? "" : folder + module;
 }
 
+// Each entry is a file, or an id FILE::TEST.
+std::map<std::string, std::vector<std::string>> testsByFile(const std::vector<std::string>& entries) {
+    std::map<std::string, std::vector<std::string>> all;
+    for (const std::string& entry : entries) {
+        const std::size_t mark = entry.find("::");
+        std::vector<std::string>& tests = all[entry.substr(0, mark)];
+        if (mark != std::string::npos) tests.push_back(entry.substr(mark + 2));
+    }
+    return all;
+}
+
 }  // namespace
 
 TestFiles::File& TestFiles::fileCalled(const std::string& name) {
@@ -118,12 +129,7 @@ Status TestFiles::keepListedFiles(WorkloadDraft& draft) {
         reported[keyOf(path.substr(0, path.find('$')))].push_back(&file);
         times.push_back(std::max(0.0, timeOfTests(file) + file.overhead));
     }
-    std::map<std::string, std::vector<std::string>> testsOfListed;  // by file
-    for (const std::string& id : draft.assume().tests) {
-        const std::size_t mark = id.find("::");
-        std::vector<std::string>& tests = testsOfListed[id.substr(0, mark)];
-        if (mark != std::string::npos) tests.push_back(id.substr(mark + 2));
-    }
+    const auto testsOfListed = testsByFile(draft.assume().tests);
     for (const auto& [listed, tests] : testsOfListed) {
         const auto [project, path] = projectAndFile(listed);
         listedProjects.insert(project);

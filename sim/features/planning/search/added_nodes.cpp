@@ -6,9 +6,9 @@
 #include <limits>
 #include <map>
 #include <span>
-#include <tuple>
 #include <utility>
 
+#include "core/base/function.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
 #include "core/model/platform/location.h"
@@ -26,8 +26,7 @@ namespace {
 constexpr std::size_t kMaxTriedKinds = 8, kMaxAddingSteps = 8, kMaxDoublings = 3;
 constexpr double kMaxNodesOfStep = 10'000;
 constexpr double kLeastGainOfLongLog = 0.02;  // as a share of the best; a kind that gains less is not tried again
-constexpr std::uint32_t kMostAloneOverMixed = 8;
-constexpr std::uint32_t kStepsToDouble = 4;  // steps that double the nodes of one kind
+constexpr std::uint32_t kStepsToDouble = 4;   // steps that double the nodes of one kind
 
 double costRate(const PlanOutcome& cell) { return cell.cost / cell.length; }
 
@@ -63,6 +62,33 @@ std::uint32_t countOfNodes(const std::vector<AddedNodes>& list) {
     std::uint32_t count = 0;
     for (const AddedNodes& each : list) count += each.count;
     return count;
+}
+
+// Work that runs in waves misleads a search by single steps, so each kind is also tried alone, with the fewest nodes that are
+// enough. `best` is what those steps have found, and `outcomeIfEnough` gives nothing for a list that is not enough.
+std::vector<AddedNodes> bestOfKindsAlone(
+    const PlanQuestion& question, std::span<const AddedNodes> offers, std::vector<AddedNodes> best,
+    const Function<std::optional<PlanOutcome>(const std::vector<AddedNodes>&)>& outcomeIfEnough) {
+    constexpr std::uint32_t kMostAloneOverMixed = 8;
+    const bool countsNodes = question.objective && question.objective->name == "nodes";
+    for (const AddedNodes& offer : offers) {
+        const auto listOf = [&](std::uint32_t count) {
+            std::vector<AddedNodes> list;
+            addEvenly({offer.like, count, offer.type}, *question.subject, list);
+            return list;
+        };
+        std::uint32_t tooFew = 0, enough = kMostAloneOverMixed * countOfNodes(best);
+        if (!outcomeIfEnough(listOf(enough))) continue;
+        while (enough - tooFew > 1) {
+            const std::uint32_t middle = (tooFew + enough) / 2;
+            (outcomeIfEnough(listOf(middle)) ? enough : tooFew) = middle;
+        }
+        const std::optional<PlanOutcome> alone = outcomeIfEnough(listOf(enough)), other = outcomeIfEnough(best);
+        if (!alone || !other) break;  // the search was cancelled
+        const bool isFewer = alone->nodes < other->nodes;
+        if (countsNodes ? isFewer : alone->comparedCost <= (isFewer ? 1 : 0.99) * other->comparedCost) best = listOf(enough);
+    }
+    return best;
 }
 
 }  // namespace
@@ -151,31 +177,11 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
             if (gain(tried[i]) < kLeastGainOfLongLog * gain(*best)) offers.erase(offers.begin() + static_cast<std::ptrdiff_t>(i));
         present = *best;
     }
-    // Work that runs in waves misleads single steps, so each kind is also tried alone, with the fewest nodes that are enough.
-    const bool triesKindsAlone =
-        !subject.isJobQueue && !subject.isCostly() && !added.empty() && offers.size() > 1 && present && isSafe(*present);
-    for (std::size_t i = 0; i < offers.size() && triesKindsAlone; ++i) {
-        const auto listOf = [&](std::uint32_t count) {
-            std::vector<AddedNodes> list;
-            addEvenly({offers[i].like, count, offers[i].type}, subject, list);
-            return list;
-        };
-        const auto outcomeOf = [&](std::uint32_t count) {
-            return runner.outcome(requestOf(listOf(count))).value_or(PlanOutcome{});
-        };
-        std::uint32_t tooFew = 0, enough = kMostAloneOverMixed * countOfNodes(added);
-        if (!isSafe(outcomeOf(enough))) continue;
-        while (enough - tooFew > 1) {
-            const std::uint32_t middle = (tooFew + enough) / 2;
-            (isSafe(outcomeOf(middle)) ? enough : tooFew) = middle;
-        }
-        const PlanOutcome alone = outcomeOf(enough);
-        const bool isFewer = alone.nodes < present->nodes && alone.comparedCost <= present->comparedCost;
-        if (question.objective && question.objective->name == "nodes"
-                ? alone.nodes < present->nodes
-                : isFewer || alone.comparedCost < 0.99 * present->comparedCost)
-            std::tie(added, present) = std::pair(listOf(enough), alone);
-    }
+    if (!subject.isJobQueue && !subject.isCostly() && !added.empty() && offers.size() > 1 && present && isSafe(*present))
+        added = bestOfKindsAlone(question, offers, std::move(added), [&](const std::vector<AddedNodes>& list) {
+            const std::optional<PlanOutcome> outcome = runner.outcome(requestOf(list));
+            return outcome && isSafe(*outcome) ? outcome : std::nullopt;
+        });
     if (added.empty() || runner.stopped()) return std::nullopt;
     return Setting{kClusterAdd, addedNodesText(added)};
 }

@@ -138,6 +138,30 @@ Message recordedUtilisationSentence(const PlanQuestion& question) {
     return {kRecordedUtilisation, {percentPhrase(past->recordedUtilisation), percentPhrase(past->simulatedUtilisation)}};
 }
 
+// Which runs and sizes the search has left out.
+void addNotesOnSearch(const PlanResult& result, Messages& notes) {
+    const PlanQuestion& question = result.question;
+    const PlanSubject& subject = *question.subject;
+    const PlanOutcome& answer = result.answer();
+    if (result.settled && answer.enough && !answer.isProven(question.share))
+        notes.push_back(answer.runs == question.maxRuns && answer.runs < kMaxRunsOfCell && question.share < 1
+                            ? Message("More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.")
+                            : Message("A larger configuration is safer."));
+    if (const Axis* size = question.sizeAxis();
+        size != nullptr && answer.enough && !result.rival && (!question.growsSizes || result.isCutShort)) {
+        const auto axis = static_cast<std::size_t>(size - question.axes.data());
+        const double cores = quantityAt(answer.point, kClusterCores, Dimension::number, subject.cluster.cores);
+        if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, cores))
+            notes.emplace_back(kFewerNotTried);
+    }
+    // The search doubles the fastest size unless that would pass its limit.
+    if (const PlanOutcome& largest = result.outcomes.back();
+        result.settled && answer.enough && question.growsSizes && question.objective && question.objective->isEnd() &&
+        largest.enough && largest.nodes < 2 * answer.nodes && (subject.roomyNodes == 0 || largest.nodes < subject.roomyNodes))
+        notes.emplace_back(kMoreNotTried);
+    if (result.isCutShort) notes.emplace_back(kFewRunsAffordable);
+}
+
 }  // namespace
 
 Messages notesOnAnswer(const PlanResult& result) {
@@ -194,23 +218,7 @@ Messages notesOnAnswer(const PlanResult& result) {
         notes.push_back(
             Message("Times leave out the requests of devices that have left or run out of battery; add the goal 'dropped < 1' to "
                     "count them."));
-    if (result.settled && answer.enough && !answer.isProven(question.share))
-        notes.push_back(answer.runs == question.maxRuns && answer.runs < kMaxRunsOfCell && question.share < 1
-                            ? Message("More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.")
-                            : Message("A larger configuration is safer."));
-    if (const Axis* size = question.sizeAxis();
-        size != nullptr && answer.enough && !result.rival && (!question.growsSizes || result.isCutShort)) {
-        const auto axis = static_cast<std::size_t>(size - question.axes.data());
-        const double cores = quantityAt(answer.point, kClusterCores, Dimension::number, subject.cluster.cores);
-        if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, cores))
-            notes.emplace_back(kFewerNotTried);
-    }
-    // The search doubles the fastest size unless that would pass its limit.
-    if (const PlanOutcome& largest = result.outcomes.back();
-        result.settled && answer.enough && question.growsSizes && question.objective && question.objective->isEnd() &&
-        largest.enough && largest.nodes < 2 * answer.nodes && (subject.roomyNodes == 0 || largest.nodes < subject.roomyNodes))
-        notes.emplace_back(kMoreNotTried);
-    if (result.isCutShort) notes.emplace_back(kFewRunsAffordable);
+    addNotesOnSearch(result, notes);
     return notes;
 }
 
