@@ -55,7 +55,7 @@ public:
 private:
     static constexpr std::uint32_t kNoUpstream = UINT32_MAX;
 
-    // How surely a time with this label is $request_time. The short labels are those of nginx's guide "Configuring Logging".
+    // How surely a time with this label is $request_time. The short labels, such as rt and urt, are customary.
     static int rankOfLabel(std::string_view label) {
         if (label.empty()) return 2;
         const std::string name = lowerCase(std::string(label));
