@@ -159,7 +159,9 @@ void TimeScene::placeArrows() {
         QLineF line(pointOf(arrow.from, arrow.begin), tip);
         if (arrow.lost) line.setP2({tip.x(), line.center().y()});
         const double length = std::abs(line.dy()), atTail = halfHeightAt(arrow.from, arrow.begin);
-        if (length > atTail + atTip + 1) line = QLineF(line.pointAt(atTail / length), line.pointAt(1 - atTip / length));
+        // Shortening a flat arrow along its own direction would end it at another time, and so at another bar.
+        if (const QPointF down(0, line.dy() / length); length > atTail + atTip + 1)
+            line = QLineF(line.p1() + atTail * down, line.p2() - atTip * down);
         placed.push_back({arrow, line});
     }
     for (const auto& [arrow, line] : placed)

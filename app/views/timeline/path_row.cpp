@@ -16,8 +16,10 @@ PathRow::PathRow(const ScheduleIndex& index, std::shared_ptr<const LimitingPath>
     outline.rows.push_back({.name = tr("critical path"), .isNote = true, .isHead = true});
 }
 
-QString PathRow::waitText(std::size_t wait, bool isAfterLoss) {
-    return std::array{isAfterLoss ? tr("delayed by a failure") : tr("cannot start yet"), tr("waiting for a core"),
+// Under a static schedule, a core may stay idle for a task that is planned earlier.
+QString PathRow::waitText(std::size_t wait, bool isAfterLoss) const {
+    return std::array{isAfterLoss ? tr("delayed by a failure") : tr("cannot start yet"),
+                      index_.model().run()->plan.empty() ? tr("waiting for a core") : tr("waiting for its turn"),
                       tr("waiting for data")}
         .at(wait);
 }

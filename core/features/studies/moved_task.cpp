@@ -134,7 +134,8 @@ Message outcomeOfMoves(const Run& run, const ManualSchedule& manual) {
     }
     if (stayed.size() == 1)
         return Message("%1%select{, its earliest start|; a failure moves others}2.", {stayed.front(), isRepaired});
-    return isRepaired ? Message("A failure places the other tasks anew.") : Message();
+    if (isRepaired) return Message("A failure places the other tasks anew.");
+    return stayed.empty() ? Message() : Message("A moved task starts once its inputs have come and its node is free.");
 }
 
 }  // namespace loom

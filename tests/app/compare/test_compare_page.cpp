@@ -9,6 +9,7 @@
 #include "app/features/formats/export_items.h"
 #include "app/features/lessons/page/text_recorder.h"
 #include "app/features/studies/compare/comparison.h"
+#include "app/features/studies/compare/pane_grid.h"
 #include "app/features/studies/compare/drawn_chart.h"
 #include "app/features/studies/tournament_study.h"
 #include "app/session/workspace/script_file.h"
@@ -252,6 +253,23 @@ private slots:
         QTRY_COMPARE(said().text, "Your move gains 2 s: 11 s, where fifo has 13 s.");
         comparison().moveTask(comparison().manualPair().front(), TaskId(1), NodeId(0), Time::zero());
         QTRY_COMPARE(said().text, "Your move costs 2 s: 13 s instead of 11 s, where fifo has 13 s.");
+        QVERIFY2(said().detail.contains("A moved task starts once"), qPrintable(said().detail));
+    }
+
+    void aMoveInAnotherScheduleReplacesTheManualOne() {
+        comparison().moveTask(0, TaskId(0), NodeId(1), Time::fromSeconds(4));
+        QTRY_COMPARE(comparison().manualPair().size(), std::size_t{2});
+        // A headline that gains a line resizes the panes while one of their sides has left the list.
+        auto grid = std::make_unique<PaneGrid>(&comparison());
+        grid->show();
+        const auto resizeAndDrop = [&] {
+            grid->resize(grid->size() + QSize(10, 10));
+            grid.reset();
+        };
+        connect(&comparison(), &Comparison::sidesChanged, this, resizeAndDrop, Qt::SingleShotConnection);
+        comparison().moveTask(1, TaskId(0), NodeId(0), Time::fromSeconds(4));
+        QTRY_VERIFY2(said().text.contains("where heft has"), qPrintable(said().text));
+        QVERIFY(grid == nullptr);
     }
 
     void aResultThatMissesTheBudgetIsNotTheBest() {

@@ -37,6 +37,7 @@ PaneGrid::PaneGrid(Comparison* comparison)
     for (std::size_t i = 0; i < panes_.size(); ++i) {
         Pane& pane = panes_[i];
         const QString letter = Comparison::letterOf(i);
+        pane.side = comparison->sides()[i].get();
         pane.title = plainLabel();
         pane.title->setParent(this);
         pane.title->setObjectName(QStringLiteral("compareTitle") + letter);
@@ -59,7 +60,7 @@ int PaneGrid::rowsFor(std::size_t panes) { return (static_cast<int>(panes) + col
 
 QString PaneGrid::titleOf(std::size_t place) const {
     using Runs = ComparedRuns;
-    const CompareSide& side = *comparison_->sides()[place];
+    const CompareSide& side = *panes_[place].side;
     const auto cell = [&](int column) { return Runs::cell(*comparison_, side, column).text; };
     QStringList parts{cell(Runs::nameColumn)};
     if (columns() == 1 && !side.wrong.isEmpty() && !side.isRefused() && !comparison_->hasErrorInEditor(side))
@@ -84,7 +85,7 @@ QString PaneGrid::titleOf(std::size_t place) const {
 void PaneGrid::refresh() {
     for (std::size_t i = 0; i < count(); ++i) {
         const Pane& pane = panes_[i];
-        const CompareSide& side = *comparison_->sides()[i];
+        const CompareSide& side = *pane.side;
         pane.title->setText(titleOf(i));
         pane.title->setToolTip(side.wrong.isEmpty() ? QString() : plainTip(side.wrong));
         QFont weight = font();
@@ -105,7 +106,7 @@ std::vector<PaneGrid::Cell> PaneGrid::arrange(const QRect& area, int headHeight)
     const int cellWidth = area.width() / columns(), cellHeight = (area.height() - axis) / rows();
     std::vector<Cell> cells;
     std::size_t drawn = count();  // a pane without a run has no axis
-    while (columns() == 1 && drawn > 1 && !comparison_->sides()[drawn - 1]->run) --drawn;
+    while (columns() == 1 && drawn > 1 && !panes_[drawn - 1].side->run) --drawn;
     double gutter = cellWidth < kNarrowPane ? 0 : kTimelineGutter;
     for (const Pane& pane : panes_) {
         const int i = static_cast<int>(cells.size());

@@ -38,6 +38,8 @@ protected:
 
 private:
     struct Pane {
+        // The grid may be laid out after a side has left the comparison's list, and before the grid is replaced.
+        const CompareSide* side = nullptr;
         QLabel* title = nullptr;
         TimelineView* timeline = nullptr;
     };
