@@ -281,7 +281,18 @@ private:
         const NodeId there = otherRunOf(worst)->node;
         const bool isOtherNode =
             there != worse_.counterpart(own.node) || better_.platform.node(there).speed > worse_.platform.node(own.node).speed;
-        const bool isElsewhere = isOtherNode && worse_.graph.work(worst) == better_.graph.work(worse_.counterpart(worst));
+        const bool hasOtherSize =
+            worse_.graph.terms(worst).isMoldable() && better_.platform.node(there).speed <= worse_.platform.node(own.node).speed;
+        if (hasOtherSize && tasks.size() == 1)
+            return {
+                Kind::longerTasks,
+                Message("%1 gets fewer parts, taking %2", {worse_.tasksPhrase(worst, 1), insteadOf(seconds, seconds - excess)}),
+                own.node,
+                own.start,
+                own.finish,
+                worst};
+        const bool isElsewhere =
+            isOtherNode && !hasOtherSize && worse_.graph.work(worst) == better_.graph.work(worse_.counterpart(worst));
         return {isElsewhere ? Kind::slowNode : Kind::longerTasks,
                 Message(isElsewhere && tasks.size() == 1 ? Text("%1 runs on the slower node %3, taking %4")
                         : isElsewhere                    ? Text("%1 take %4 on %select{slower nodes|the slower %3}5")

@@ -32,11 +32,14 @@ ContestOrder contestantsByRank(const Contest& contest) {
     return order;
 }
 
-// People read "+12 % ± 3.4".
+// People read "+12 % [+8.7 %, +15.5 %]". The interval is symmetric in the logarithm, so a pair's two cells agree.
 ReportCell contestDifferenceCell(const Contest& contest, std::size_t a, std::size_t b) {
     const PairedDifference paired = contest.difference(a, b);
-    return {ReportValue::object({{"mean", paired.mean}, {"ci95", paired.half95}}),
-            a == b ? "" : percentDifference(1 + paired.mean, 1) + " ± " + formatNumber(paired.half95 * 100, 2)};
+    const double ratio = 1 + paired.mean, factor = std::exp(paired.half95 / ratio);
+    const std::string interval = " [" + percentDifference(ratio / factor, 1) + ", " + percentDifference(ratio * factor, 1) + "]";
+    return {ReportValue::object(
+                {{"mean", paired.mean}, {"ci95", paired.half95}, {"low", ratio / factor - 1}, {"high", ratio * factor - 1}}),
+            a == b ? "" : percentDifference(ratio, 1) + interval};
 }
 
 ReportCell contestWinsCell(const Contest& contest, std::size_t a, std::size_t b) {
@@ -54,7 +57,7 @@ ReportTable standingsInOrder(const Contest& contest, const ContestOrder& order) 
                        {"ci95", Text("± 95 %"), percentOf},
                        {"worstRatio", Text("worst"), excess},
                        {"ratioToBound", titleIf(contest.metric().isMakespan(), Text("vs bound")), multiple},
-                       {"", Text("vs first ± 95 %")}});
+                       {"", Text("vs first [95 %]")}});
     if (contest.hasConstraints()) table.columns.push_back({"constraintsMet", Text("deadline and budget met")});
     const std::vector<Standing> standings = contest.standings();
     for (const std::size_t c : order) {
@@ -152,7 +155,7 @@ ReportSection contestSection(const Contest& contest) {
             Message("mean ranks at least %1 apart differ significantly (Nemenyi test, 5 %)", {formatNumber(apart, 3)}));
     if (order.size() <= kMaxHeadToHead) {
         section.table(headToHeadTable(contest, order, Text("wins of row over column"), contestWinsCell));
-        section.table(headToHeadTable(contest, order, Text("mean difference ± 95 %"), contestDifferenceCell));
+        section.table(headToHeadTable(contest, order, Text("mean difference [95 %]"), contestDifferenceCell));
     }
     section.table(contestProfileTable(contest, order));
     if (order.size() > kMaxHeadToHead)
