@@ -26,6 +26,7 @@ namespace {
 // The shares by which two runs of the same work differ, which no short sample can show. They come from tests/bench/commands.py
 // on a virtual machine that shares its host.
 constexpr double kNoiseOfWaiting = 0.06, kNoiseOfComputing = 0.15, kNoiseOfDisk = 0.25;
+constexpr double kLeastSample = 10;
 
 // The regression estimator of a mean (Cochran, Sampling Techniques, chapter 7): the sample gives a line of time over size, and
 // the sizes of all inputs are known. The slope is 0 unless it is significant.
@@ -58,6 +59,8 @@ TimeOverSize fitTimes(const std::vector<double>& allSizes, const std::vector<dou
     for (std::size_t i = 0; i < times.size(); ++i) residuals[i] = times[i] - fit.slope * sizes[i];
     const double ofSlope = fit.slope > 0 ? (1 + shift * shift / ofSizes) * (count - 1) / (count - 2) : 1;
     fit.error = times.size() == allSizes.size() ? 0 : count < 2 ? 1 : halfWidth95(residuals) * std::sqrt(ofSlope) / fit.mean;
+    // A sample that is too small for a slope holds the largest input, and the time may be in proportion to the size.
+    if (count < kLeastSample && fit.slope == 0 && mean(allSizes) > 0) fit.error = std::max(fit.error, -shift / mean(allSizes));
     fit.variance = fit.slope * fit.slope * covarianceOf(allSizes, allSizes) + covarianceOf(residuals, residuals);
     fit.longest = std::ranges::max(times);
     return fit;
@@ -110,16 +113,19 @@ WorkerSlowdown slowdownOf(const ItemSample& sample) {
     return found;
 }
 
-Message effectOfSizeSentence(const TimeOverSize& fit, const std::vector<double>& sizes) {
+Message effectOfSizeSentence(const TimeOverSize& fit, const ItemSample& sample) {
+    const std::vector<double>& sizes = sample.sizes;
     if (fit.slope > 0) return Message("The time grows by %1 with each MB of the input.", {formatDuration(1e6 * fit.slope)});
     if (mean(sizes) == 0) return Message("The inputs have no size in bytes, so the effect of the size is not known.");
-    return std::sqrt(covarianceOf(sizes, sizes)) <= 0.05 * mean(sizes)
-               ? Message("The inputs have about the same size, so the effect of the size is not known.")
+    if (std::sqrt(covarianceOf(sizes, sizes)) <= 0.05 * mean(sizes))
+        return Message("The inputs have about the same size, so the effect of the size is not known.");
+    return static_cast<double>(sample.together.size()) < kLeastSample
+               ? Message("The sample is too small to show the effect of an input's size.")
                : Message("The size of an input makes little or no difference to its time.");
 }
 
 Messages warningsOn(const ItemSample& sample, const TimeOverSize& fit, bool isBusy) {
-    constexpr double kWantedError = 0.1, kLeastSample = 10;
+    constexpr double kWantedError = 0.1;
     const auto count = static_cast<double>(sample.together.size()), all = static_cast<double>(sample.sizes.size());
     Messages warnings;
     if (count < all && (fit.error > kWantedError || count < std::max(kLeastSample, 3.0 * sample.workers))) {
@@ -215,7 +221,7 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
     job.findings = {
         Message("An input takes %1 on average, with a standard deviation of %2, and the longest of the sample took %3.",
                 {formatDuration(fit.mean), formatDuration(spread * fit.mean), formatDuration(longestRun)}),
-        effectOfSizeSentence(fit, sizes),
+        effectOfSizeSentence(fit, sample),
         Message("While it runs, it keeps %1 of a core busy and needs at most %2 of memory.", {percentOf(cores), peak})};
     if (slowdown.factor)
         job.findings.push_back(*slowdown.factor < 1.005 ? Message("The %1 workers do not slow each other.", {sample.workers})

@@ -50,8 +50,17 @@ Result<ReplayedRecord> replayRecord(const ScenarioFile& file, const std::string&
 
 }  // namespace
 
+bool ReplayedRecord::refutesReplay() const {
+    const std::optional<RecordedReplay>& own = replay->scenario->report.replay;
+    return !own || !own->hasTests || !own->assumesWorkers;
+}
+
 Message ReplayedRecord::misfitSentence() const {
     if (!isMisfit(recorded(), replayed())) return {};
+    if (!refutesReplay() && replayed() < recorded())
+        return Message(
+            "The replay of the record takes %1 instead of %2: the report states neither its workers nor their start-up.",
+            {formatDuration(replayed(), 3, recorded()), formatDuration(recorded())});
     return Message(
         "The replay of the record takes %1 instead of %2: %select{the run did more at once than is replayed|its tasks also "
         "waited "
@@ -169,7 +178,8 @@ Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> ot
         learnt.platform = replays[i]->file.platform;
         const Result<RunPtr> run = simulateRecord(resolveScenario(learnt, nullptr, *imports), progress);
         runs[i].simulated = run ? (*run)->totals.lastCommit.seconds() : 0;
-        if (shareOfUnmatchedTasks(*replays.front(), *replays[i]) > kNoticedUnmatched) runs[i].time = 0;
+        if (shareOfUnmatchedTasks(*replays.front(), *replays[i]) > kNoticedUnmatched || !joined.records[i].refutesReplay())
+            runs[i].time = 0;
     }
     stableSort(runs, {}, [](const TaskContention::Record& run) { return std::pair(run.cores, run.time); });
     learnt.taskChanges.contention.runs = std::move(runs);

@@ -20,6 +20,8 @@ struct ReplayedRecord {
     [[nodiscard]] double recorded() const { return replay->scenario->recordedMakespan.value_or(0); }  // s; 0: not known
     [[nodiscard]] double replayed() const { return replay->totals.lastCommit.seconds(); }
     [[nodiscard]] std::uint32_t cores() const { return replay->scenario->platform->totalCores(); }
+    // A report of parallel tests states neither its workers nor their start-up, so its time corrects no task's.
+    [[nodiscard]] bool refutesReplay() const;
     // Empty unless the two differ by more than 10 %.
     [[nodiscard]] Message misfitSentence() const;
 };

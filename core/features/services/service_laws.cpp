@@ -60,15 +60,19 @@ Message queueingNote(const ServicePlan& plan) {
     const ServiceJob& job = *plan.job;
     if (hasPeak(job)) return Text("The formula assumes a constant rate.");
     if (hasParallelCalls(job)) return Text("The formula only estimates the time of the slowest of parallel calls.");
-    bool hasSeveralQueues = false, turnsAway = false;
+    constexpr double kManyCallers = 4;  // for each worker of the tier that they call; assumed
+    const auto workersOf = [&](std::size_t tier) { return 1.0 * plan.instancesOf(tier) * job.tiers[tier].workers; };
+    bool hasSeveralQueues = false, turnsAway = false, hasFewCallers = false;
     for (std::size_t t = 0; t < job.tiers.size(); ++t) {
+        hasFewCallers = hasFewCallers || (t > 0 && workersOf(0) < kManyCallers * workersOf(t));
         hasSeveralQueues = hasSeveralQueues || (plan.instancesOf(t) > 1 && plan.policyOf(t).balancer != BalancerPolicy::oneQueue);
         turnsAway = turnsAway || plan.policyOf(t).timeout > 0 || job.tiers[t].queue;
     }
     return joinSentences(
         {turnsAway ? Message("The formula ignores timeouts, retries and full queues.") : Message(),
-         hasSeveralQueues ? Message("Erlang's formula holds for one queue; with a queue at each instance, requests wait longer.")
-                          : Message()});
+         hasFewCallers ? Message("The formula lets any number of calls queue at a later tier; few callers wait less there.")
+                       : Message(),
+         hasSeveralQueues ? Message("Erlang's formula holds for one queue; a queue at each instance adds waiting.") : Message()});
 }
 
 Message erlangNote(const ServicePlan& plan) {

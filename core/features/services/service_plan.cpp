@@ -137,9 +137,9 @@ Result<std::shared_ptr<SystemPlan>> planService(const SystemInput& input) {
                                          {plan->instancesOf(0), first.instances.value_or(0)}));
     if (const TierLimit limit = limitsOfTiers(*plan).front();
         !first.instances && limit.isOfCores && limit.rate < (*job)->peakRate && plan->instancesOf(0) == usualInstancesOf(**job))
-        plan->warnings.push_back(
-            Message("assumed: %1 %plural{instance|instances}1, as if each worker had a core; 'instances' changes that",
-                    {plan->instancesOf(0)}));
+        plan->warnings.push_back(Message(
+            "%1 %plural{instance|instances}1 would suit the load if each worker had a core; 'instances' sets their number",
+            {plan->instancesOf(0)}));
     if (const NodeInfo& node = input.platform.node(plan->replicas.front().front());
         first.cores && *first.cores < node.cores && ranges::any_of(first.steps, &ServiceStep::computes))
         plan->warnings.push_back(

@@ -32,7 +32,9 @@ bool hasRecordedSize(const RunAnalysis& analysis) {
 Message recordedClause(const RunAnalysis& analysis) {
     const RecordedPoint recorded = recordedPointOf(analysis);
     if (!(recorded.time > 0)) return {};
-    if (recorded.cores == 0 || hasRecordedSize(analysis)) return Message(" (recorded: %1)", {analysis.timeText(recorded.time)});
+    const std::optional<RecordedReplay>& replay = analysis.run->scenario->report.replay;
+    if (recorded.cores == 0 || hasRecordedSize(analysis) || (replay && replay->assumesWorkers))
+        return Message(" (recorded: %1)", {analysis.timeText(recorded.time)});
     return Message(" (recorded: %1 on %2)", {analysis.timeText(recorded.time), recorded.size});
 }
 

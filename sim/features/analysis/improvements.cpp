@@ -161,8 +161,13 @@ Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
     if (ranges::any_of(analysis.changes, [](const Improvement& change) { return change.what.is(kUseScheduler); }))
         all.push_back(
             Message("Schedulers that search, such as annealing, are not tried%hint{; 'clusterloom compare' has them}."));
-    if (!replay || scenario.platform->totalCores() != replay->cores) return all;
-    if (replay->assumesWorkers) all.push_back(Message("The number of workers is assumed%hint{; set it with --workers}."));
+    if (replay && replay->assumesWorkers)
+        all.push_back(
+            Message("The record is assumed to have had %1 %plural{worker|workers}1%hint{; --workers simulates another number}.",
+                    {replay->cores}));
+    if (analysis.own.cost && scenario.file.billing.prices.empty())
+        all.push_back(Message("The price is taken to be that of one %select{worker|node|core}1 for an hour.",
+                              {static_cast<int>(analysis.unit)}));
     return all;
 }
 

@@ -36,7 +36,8 @@ ReportSection recordedWaitsSection(const RunSectionInput& input) {
     if (past.onGpus.jobs > 0)
         add("meanWaitForGpus", "recorded mean wait of jobs with GPUs", seconds, past.onGpus.recordedWait,
             past.onGpus.simulatedWait);
-    add("utilisation", "recorded utilisation", percentOf, past.recordedUtilisation, past.simulatedUtilisation);
+    add("utilisation", "utilisation of these cores by the record", percentOf, past.recordedUtilisation,
+        past.simulatedUtilisation);
     section.table(std::move(table));
     return section;
 }

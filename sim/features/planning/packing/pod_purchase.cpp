@@ -65,10 +65,13 @@ public:
                              ranges::none_of(purchase.options, [](const PurchaseOption& each) { return each.outcome.enough; })),
                          .source = source};
         if (purchase.meetsGoals() && stranded > 0)
-            wording.frame.risks.insert(wording.frame.risks.begin(),
-                                       Message("If a node is lost%select{| at the horizon}2, up to %1 %plural{pod has|pods "
-                                               "have}1 no place%hint{; --fail 'a node crashes at 1 s' plans for that}.",
-                                               {stranded, terms_.growth.share > 0}));
+            wording.frame.risks.insert(
+                wording.frame.risks.begin(),
+                Message("If a node is lost%select{| at the horizon}2%select{| while spot nodes are reclaimed}3, up to %1 "
+                        "%plural{pod has|pods "
+                        "have}1 no place%select{| within the goal on utilisation}4%hint{; --fail 'a node crashes at 1 s' plans "
+                        "for that}.",
+                        {stranded, terms_.growth.share > 0, purchase.hasSpot(purchase.answer()), question_.usableShare < 1}));
         if (!purchase.meetsGoals())
             wording.gravest.push_back(
                 Message("The largest pods are placed first; leaving out some of these instead may leave fewer pods over."));

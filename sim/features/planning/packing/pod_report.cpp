@@ -1,7 +1,9 @@
 #include "sim/features/planning/packing/pod_report.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "core/base/ranges.h"
@@ -156,14 +158,22 @@ private:
     [[nodiscard]] std::vector<std::size_t> leftOverBySize() const {
         constexpr std::size_t kPodsOfAllSizes = 10'000;
         const PodPacking& packing = answer_.packing;
-        std::vector<std::pair<std::size_t, std::uint32_t>> workers(packing.kindOfNode.size());  // the pods and the kind of each
-        for (std::size_t node = 0; node < workers.size(); ++node) workers[node].second = packing.kindOfNode[node];
+        struct Worker {
+            std::size_t pods = 0;
+            std::uint32_t kind = 0;
+            std::ptrdiff_t turn = 0;  // equally full nodes of each kind take turns, so that a smaller cluster keeps its zones
+        };
+        std::vector<Worker> workers;
+        for (const std::uint32_t kind : packing.kindOfNode) workers.push_back({0, kind});
         for (const std::uint32_t node : packing.nodeOfPod)
-            if (node != kNoPlace) ++workers[node].first;
+            if (node != kNoPlace) ++workers[node].pods;
         for (std::uint32_t k = 0; k < counts_.size(); ++k)
             workers.resize(workers.size() + counts_[k] - packing.counts[k], {0, k});
-        ranges::erase_if(workers, [&](const auto& each) { return problem_.kinds[each.second].isControlPlane; });
-        std::ranges::sort(workers, std::greater());
+        ranges::erase_if(workers, [&](const Worker& each) { return problem_.kinds[each.kind].isControlPlane; });
+        std::map<std::pair<std::size_t, std::uint32_t>, std::ptrdiff_t> turns;
+        for (Worker& each : workers) each.turn = turns[{each.pods, each.kind}]++;
+        std::ranges::sort(workers, std::greater(),
+                          [](const Worker& each) { return std::tuple(each.pods, -each.turn, each.kind); });
         const std::size_t pods = problem_.pods.size();
         const auto isPacked = [&](std::uint32_t nodes) {
             const bool isAsked =
@@ -172,12 +182,12 @@ private:
                    (isAsked || nodes == today_ || pods * required_ <= kPodsOfAllSizes);
         };
         std::size_t rest = unplaced_;
-        for (const auto& worker : workers) rest += worker.first;
+        for (const Worker& worker : workers) rest += worker.pods;
         std::vector<std::size_t> left;
         PackingProblem fewer = withAddedTypes(problem_, {}, {}, false);
         for (std::uint32_t nodes = 0; nodes <= required_; ++nodes) {
-            if (nodes > 0) ++fewer.listed[fewer.nodes.emplace_back(workers[nodes - 1].second)];
-            if (nodes > question_.lostNodes) rest -= workers[nodes - question_.lostNodes - 1].first;
+            if (nodes > 0) ++fewer.listed[fewer.nodes.emplace_back(workers[nodes - 1].kind)];
+            if (nodes > question_.lostNodes) rest -= workers[nodes - question_.lostNodes - 1].pods;
             const std::size_t own = isPacked(nodes) ? podsLeftOver(fewer, question_, Progress()) : rest;
             left.push_back(std::min(own + snapshot_.unfit, nodes > 0 ? left.back() : SIZE_MAX));
         }

@@ -217,8 +217,8 @@ double shortfallOf(const PlanQuestion& question, const PlanOutcome& cell) {
     double sum = 0;
     for (std::size_t i = 0; i < cell.goals.size(); ++i) {
         const PlanGoal& goal = question.goals[i];
-        if (!goal.isMetBy(cell.goals[i].median()) || !std::isfinite(cell.goals[i].median()))
-            sum += std::abs(cell.goals[i].median() - goal.limit) / (goal.limit > 0 ? goal.limit : 1);
+        if (const double judged = cell.goals[i].judged; !goal.isMetBy(judged) || !std::isfinite(judged))
+            sum += std::abs(judged - goal.limit) / (goal.limit > 0 ? goal.limit : 1);
     }
     return sum;
 }

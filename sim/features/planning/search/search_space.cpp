@@ -7,6 +7,7 @@
 #include "core/base/ranges.h"
 #include "core/features/studies/tournament.h"
 #include "core/results/measures/metric_title.h"
+#include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/sites/deployment.h"
@@ -205,7 +206,17 @@ private:
         return Done{};
     }
 
-    Status readBudget() { return readPurchaseOrBudget(keys_, question_); }
+    Status readBudget() {
+        const Status read = readPurchaseOrBudget(keys_, question_);
+        // Offers price only the nodes that are added as such, so any other sizes count in node-hours.
+        const auto bringsPrices = [](const Axis& axis) { return axis.path == kClusterAdd || axis.path.starts_with("prices"); };
+        if (!question_.purchase && !question_.choosesKinds() && !instanceTypesOf(*subject_.scenario).empty() &&
+            !unpricedServerOf(subject_).empty() && ranges::none_of(question_.axes, bringsPrices)) {
+            question_.byPrices = false;
+            question_.currency.clear();
+        }
+        return read;
+    }
 
     [[nodiscard]] bool variesPlatformBy(std::string_view ending) const {
         return ranges::any_of(

@@ -115,9 +115,8 @@ double periodToKeepUp(const RunMeasures& measures, const PlanSubject& subject) {
     if (subject.recordedStretch > 0) return period * subject.recordedStretch;
     if (!hasOneSource(scenario.file)) return 0;  // a batch beside a steady load comes once
     double runTime = 0;
-    const double speed = speedOfCores(*scenario.platform) / scenario.platform->totalCores();
-    for (std::size_t task = 0; task < tasks; ++task) runTime += scenario.graph->work(TaskId(task)) / speed;
-    runTime /= static_cast<double>(tasks);
+    for (const Time time : fastestTimes(*scenario.graph, *scenario.platform))
+        runTime += time.seconds() / static_cast<double>(tasks);
     return period >= kRunTimesOfLastingLoad * runTime ? period + runTime : 0;
 }
 

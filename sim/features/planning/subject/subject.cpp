@@ -102,7 +102,8 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     subject.ofPeople = asksPeople(*subject.file);
     subject.priced = !subject.file->billing.prices.empty() || systemPays(*subject.scenario);
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
-    if (hasMeasuredTimes(*subject.file)) subject.errorOfEnd.factor = 1 + subject.file->of<MeasuredModel>().error;
+    if (hasMeasuredTimes(*subject.file))
+        subject.errorOfEnd = {.factor = 1 + subject.file->of<MeasuredModel>().error, .least = subject.file->taskChanges.setup};
     subject.defaultGoals = defaultGoalsOf(measures);
     subject.isSteadyLoad = !subject.ofPeople && loadPeriodOf(measures).has_value();
     subject.isJobQueue = isPlannedByWaits(*subject.scenario);

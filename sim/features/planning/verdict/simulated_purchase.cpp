@@ -18,7 +18,7 @@ constexpr std::size_t kConfirmedTrials = 25, kConfirmingRuns = 100;
 bool hasOwnObjective(const PlanQuestion& question) { return question.objective && !question.objective->isCost(); }
 
 Message causeOfMiss(const PlanOutcome& cell) {
-    if (cell.unfinished == cell.runs) return cell.failure;
+    if (cell.unfinished > 0 && !cell.enough && !std::isfinite(cell.goals.front().judged)) return cell.failure;
     if (!cell.isOverloaded) return {};
     return !cell.bounds.systemOverload.empty() ? cell.bounds.systemOverload : Message("the backlog grows without end");
 }

@@ -33,6 +33,10 @@ constexpr Text kKeepsFirstNodes("Smaller sizes keep the first nodes of the platf
 constexpr Text kRecordedUtilisation(
     "The log records a utilisation of %1 where its replay gives %2, and the plan does not correct that.");
 constexpr Text kFewerNotTried("Fewer nodes were not tried.");
+constexpr Text kNoNodesRemoved(
+    "This cluster has nodes of several kinds, so none were taken away%hint{; --vary nodes=… tries that}.");
+constexpr Text kInstancesNotSought(
+    "The number of instances was not searched, so fewer may be enough%hint{; add --vary nodes=… to search it}.");
 constexpr Text kMoreNotTried("More nodes were not tried, and may be faster still.");
 
 // Empty if the configuration has the stated failures as they are.
@@ -154,6 +158,12 @@ void addNotesOnSearch(const PlanResult& result, Messages& notes) {
         if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, cores))
             notes.emplace_back(kFewerNotTried);
     }
+    if (question.growsSizes && question.choosesKinds() && subject.isJobQueue && answer.enough &&
+        answer.nodes == subject.cluster.nodes && question.objective && question.objective->name == "nodes")
+        notes.emplace_back(kNoNodesRemoved);
+    const auto setsInstances = [](const Axis& axis) { return isPathOfSize(axis.path) || axis.path.ends_with("instances"); };
+    if (countsInstances(subject) && answer.enough && !question.axes.empty() && ranges::none_of(question.axes, setsInstances))
+        notes.emplace_back(kInstancesNotSought);
     // The search doubles the fastest size unless that would pass its limit.
     if (const PlanOutcome& largest = result.outcomes.back();
         result.settled && answer.enough && question.growsSizes && question.objective && question.objective->isEnd() &&
@@ -224,7 +234,8 @@ Messages notesOnAnswer(const PlanResult& result) {
 
 bool mayChangeDecision(const Message& note, const PlanResult& result) {
     return note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) || note.is(kNeverRepaired) ||
-           note.is(kKeepsFirstNodes) || note.is(kRecordedUtilisation) || (note.is(kFewerNotTried) && result.isCutShort);
+           note.is(kKeepsFirstNodes) || note.is(kNoNodesRemoved) || note.is(kInstancesNotSought) ||
+           note.is(kRecordedUtilisation) || (note.is(kFewerNotTried) && result.isCutShort);
 }
 
 }  // namespace loom

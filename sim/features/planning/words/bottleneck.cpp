@@ -217,6 +217,9 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
         !result.policies.empty())
         return {};
     if (Message alone = workAloneSentence(question); !alone.empty()) return alone;
+    if (const double setup = question.subject->file->taskChanges.setup;
+        ranges::any_of(question.goals, [&](const PlanGoal& goal) { return goal.isDeadline() && goal.limit <= setup; }))
+        return Message("The set-up alone takes %1.", {formatDuration(setup)});
     for (const WorkloadSpec& workload : question.subject->file->workloads)
         for (const PlanGoal& goal : question.goals)
             if (goal.measure.name == workload.name + ".end" && goal.wantsLess() && goal.limit <= workload.submit)

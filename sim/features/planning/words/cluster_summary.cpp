@@ -76,8 +76,8 @@ private:
         const RunQuantiles& runs = cell.goals[goal_].quantiles;
         Prediction model = alone.predicted(0, goal_);
         // The error of a sample applies to each run, whatever the order of its items.
-        if (isOfSample())
-            model = {model.value, runs.front() / subject_.errorOfEnd.factor, runs.back() * subject_.errorOfEnd.factor};
+        if (const ModelError& error = subject_.errorOfEnd; isOfSample())
+            model = {model.value, error.scaled(runs.front(), 1 / error.factor), error.scaled(runs.back(), error.factor)};
         // A size above a proven answer gets few runs, and needs no proof of its own.
         const PlanOutcome& answer = result_.answer();
         bool isSure = !isBestCase(question_, cell) &&

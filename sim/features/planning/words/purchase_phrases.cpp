@@ -186,7 +186,9 @@ Messages PurchasePhrases::method() const {
     if (const PurchaseOption* rental = purchase_.rental();
         ranges::any_of(purchase_.options, [&](const auto& each) { return purchase_.breakEven(each).has_value(); }))
         all.push_back(
-            Message("The break-even is the time from which on a purchase has cost less than renting %1.", {name(*rental)}));
+            Message("The break-even is the time from which on a purchase has cost less than renting %1. It leaves out "
+                    "replacements after the horizon.",
+                    {name(*rental)}));
     if (purchase_.isExhaustive && terms_.offers.size() > 1 && !terms_.seeksBest && purchase_.meetsGoals() &&
         !purchase_.answer().isToday())
         all.push_back(Message("Every cheaper mix of the offers misses the goal, or is part of one that does."));

@@ -21,7 +21,7 @@ namespace loom {
 namespace {
 
 // The waiting that nodes do not shorten, and the jobs that the goal does not protect.
-void describeRecord(const PlanResult& result, PurchaseWording& wording) {
+void describeRecord(const PlanResult& result, const Purchase& purchase, PurchaseWording& wording) {
     constexpr double kNotableShare = 0.2;
     const PlanQuestion& question = result.question;
     const PlanSubject& subject = *question.subject;
@@ -35,6 +35,10 @@ void describeRecord(const PlanResult& result, PurchaseWording& wording) {
     const bool isMet = ranges::any_of(result.outcomes, &PlanOutcome::enough);
     wording.gravest.push_back(hiddenGroupSentence(
         question, isMet ? result.answer() : *std::ranges::max_element(result.outcomes, {}, &PlanOutcome::nodes)));
+    const bool isAffordable = ranges::any_of(
+        purchase.options, [&](const PurchaseOption& each) { return each.outcome.enough && purchase.isWithinBudget(each); });
+    (isAffordable ? wording.frame.risks : wording.gravest)
+        .push_back(Message("Changes of policy, such as backfilling, are tried only without offers, growth and a budget."));
     const GroupWaits& waits = waitsOfGoal(question, 0);
     for (const WaitCause cause : {WaitCause::unexplained, WaitCause::limit})
         if (waits.share(cause) > kNotableShare)
@@ -122,7 +126,7 @@ PlanSummary summaryOf(const Purchase& purchase, const PlanResult& result) {
             wording.gravest.push_back(
                 Message("The figures are for a time in which %1 of the nodes '%2' %plural{is|are}1 reclaimed.",
                         {offer.reclaimedOf(purchase.answer().mix[i]), offer.size.name}));
-    if (subject.record != nullptr) describeRecord(result, wording);
+    if (subject.record != nullptr) describeRecord(result, purchase, wording);
     if (hasOffers)
         frame.risks.push_back(Message("A core of each offer is taken to be as fast as one of %select{today's|the scenario's}1.",
                                       {purchase.terms.today == 0}));

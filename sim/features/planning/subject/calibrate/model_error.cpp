@@ -50,6 +50,11 @@ double ModelError::correction(double simulated, double nodes) const {
     return ratios.empty() ? 1 : std::max(least, std::exp(sum / weights));
 }
 
+double ModelError::scaled(double value, double by) const {
+    const double sure = std::min(least, value);
+    return sure + (value - sure) * by;
+}
+
 Prediction ModelError::predict(double simulated, double nodes) const {
     const double corrected = simulated * correction(simulated, nodes);
     if (recordedNodes == 0 || !isKnown() || !std::isfinite(simulated)) {
@@ -58,7 +63,7 @@ Prediction ModelError::predict(double simulated, double nodes) const {
         for (const RecordedRatio& each : ratios)
             doublings = std::min(doublings, std::abs(std::log2(busy(nodes) / busy(each.nodes))));
         const double grown = factor * std::pow(growth, doublings);
-        Prediction range{corrected, corrected / grown, corrected * grown};
+        Prediction range{corrected, scaled(corrected, 1 / grown), scaled(corrected, grown)};
         // The range of a recorded size holds its record.
         for (const RecordedRatio& each : ratios)
             if (const double real = simulated * each.recorded / each.simulated;
@@ -91,6 +96,7 @@ ModelError errorOfRecords(const Scenario& scenario, const ReplayedRecord& record
     const TaskContention& contention = scenario.file.taskChanges.contention;
     const double cores = coresOfNode / scenario.requestShare;
     if (contention.runs.empty()) {
+        if (!record.refutesReplay()) return {.ratios = {{record.cores() / cores, 1}}};
         // Times are never shortened, which could take them below the bounds.
         const double ratio =
             isMisfit(record.recorded(), record.replayed()) ? std::max(1.0, record.recorded() / record.replayed()) : 1;

@@ -25,7 +25,7 @@ struct ModelError {
     double factor = 1;  // real values lie within it, each way, or for a log within a power of it; 1: no error is known
     // The metric on the cluster of a log: as it was recorded, and as it is simulated. Both 0: there is no such pair.
     double recorded = 0, replayed = 0;
-    double least = 0;  // its value if no job waited, which has no error
+    double least = 0;  // the part without an error: its value if no job waited, or the stated set-up
     std::vector<RecordedRatio> ratios = {};
     double recordedNodes = 0;  // of the log's cluster
     // The metric on a cluster with room for every job.
@@ -42,6 +42,8 @@ struct ModelError {
     [[nodiscard]] bool isKnown() const { return factor > 1; }
     // The geometric mean of the ratios, each weighted by 1 / doublings^2 from its size to this one, or what a record demands.
     [[nodiscard]] double correction(double simulated, double nodes) const;
+    // The value whose part above `least` is multiplied.
+    [[nodiscard]] double scaled(double value, double by) const;
     [[nodiscard]] Prediction predict(double simulated, double nodes = 0) const;
     friend bool operator==(const ModelError&, const ModelError&) = default;
 };
