@@ -22,10 +22,14 @@ double peakMegabytes() {
     return static_cast<double>(usage.ru_maxrss) * 1024 / 1e6;
 }
 
-// Returns when a run other than `before` is whole and painted.
+// Returns when a run other than `before` is whole and painted. It waits neither for playback nor for the studies that follow.
 void awaitPicture(MainWindow& window, const RunPtr& before) {
-    ViewState& view = window.studio().view();
-    waitUntil([&] { return view.run() != before && window.ready() && !view.cursorTravels(); });
+    Studio& studio = window.studio();
+    const ViewState& view = studio.view();
+    waitUntil([&] {
+        return view.run() != before && studio.runs().byRun(view.run()) != nullptr && !studio.engine().busy() &&
+               (studio.playback().playing() || !view.cursorTravels());
+    });
     window.finishRendering();
     QApplication::processEvents();
 }

@@ -23,7 +23,11 @@ void tryChange(Studio& studio, const Message& what, std::span<const Setting> set
 }
 
 ChangesView::ChangesView(Studio* studio) : studio_(studio) {
+    constexpr int kRest = 150;  // ms
     setAccessibleName(tr("What would help"));
+    rest_.setSingleShot(true);
+    rest_.setInterval(kRest);
+    connect(&rest_, &QTimer::timeout, this, [this] { study(run_.lock()); });
     connect(studio, &Studio::digestChanged, this, &ChangesView::followRun);
     connect(&studio->view(), &ViewState::runChanged, this, &ChangesView::followRun);
 }
@@ -34,7 +38,10 @@ void ChangesView::followRun() {
     if (run && run == run_.lock()) return;
     job_.cancel();
     run_ = isVisible() ? run : nullptr;
-    study(run_.lock());
+    constexpr std::size_t kRecordsAtOnce = 10'000;
+    const bool waits = !run_.expired() && run->trace->size() > kRecordsAtOnce;
+    waits ? rest_.start() : rest_.stop();
+    study(waits ? nullptr : run_.lock());
 }
 
 RunPtr ChangesView::studiedRun() const { return run_.lock() == studio_->view().run() ? run_.lock() : nullptr; }

@@ -4,6 +4,8 @@
 #include <memory>
 #include <vector>
 
+#include <QTimer>
+
 #include "app/session/engine/background_job.h"
 #include "app/views/canvas/canvas.h"
 #include "app/views/canvas/drawing_painter.h"
@@ -22,7 +24,7 @@ class ChangesView : public Canvas {
     Q_OBJECT
 
 public:
-    [[nodiscard]] bool busy() const { return job_.busy(); }
+    [[nodiscard]] bool busy() const { return rest_.isActive() || job_.busy(); }
 
     void paintVector(QPainter& painter, const QRect& target) override { paintIn(painter, target); }
     [[nodiscard]] QString tipAt(QPointF position) const override;
@@ -71,6 +73,7 @@ private:
     std::vector<picture::Rect> places_;  // of the changes, as last painted
     int row_ = -1;
     DrawingPainter shapes_;
+    QTimer rest_;  // a large run is studied only once a slider has come to rest
     BackgroundJob job_;
 };
 

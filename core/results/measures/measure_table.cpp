@@ -29,6 +29,13 @@ std::optional<double> recordedMetric(const RunMeasures& of) {
     return of.run().detail != RecordDetail::none || isKnown(of.run()) ? metric<member>(of) : std::nullopt;
 }
 
+// Studies ask runs without records for little else, and the other metrics would take several passes over the tasks.
+std::optional<double> makespanOf(const RunMeasures& of) {
+    const Run& run = of.run();
+    return run.detail == RecordDetail::none && run.scenario->system == nullptr ? run.totals.lastCommit.seconds()
+                                                                               : of.metrics().makespan;
+}
+
 bool neverKnown(const Run&) { return false; }
 bool losesNoWork(const Run& run) {
     return run.complete() && run.totals.attempts == run.totals.commits && run.totals.commits == run.scenario->graph->taskCount();
@@ -175,8 +182,8 @@ constexpr MeasureDef aliased(std::string_view alias, MeasureDef metric) {
 }
 
 constexpr MeasureDef kMeasures[] = {
-    {"makespan", Text(), Unit::seconds, Better::less, "when the last task finished", metric<&Metrics::makespan>, Listed::heading,
-     Text(), withNoRecords},
+    {"makespan", Text(), Unit::seconds, Better::less, "when the last task finished", makespanOf, Listed::heading, Text(),
+     withNoRecords},
     {"tasks", Text(), Unit::count, Better::neither, "tasks in the workload", metric<&Metrics::tasks>, Listed::heading, Text(),
      withNoRecords},
     {"committed", Text(), Unit::count, Better::more, "tasks that finished and need not run again",

@@ -77,7 +77,7 @@ const Metrics& RunMeasures::metrics() const {
 }
 
 const std::optional<ResponseTimes>& RunMeasures::responses() const {
-    (void)metrics();  // the same pass over the records gives both
+    if (run_->detail != RecordDetail::none) (void)metrics();  // the same pass over the records gives both
     return responses_;
 }
 

@@ -136,7 +136,7 @@ public:
         tried_[own] = analysis_.own;
         std::set<std::uint32_t> shown{own};
         for (const std::uint32_t count : {1U, own / 2, 2 * own, 4 * own, 8 * own})
-            if (count > 0 && count < 2 * most) shown.insert(rounded(count));
+            if (count > 0 && count < 2 * most && !(isLarge() && isOverloaded(count))) shown.insert(rounded(count));
         // Several runs are shown at their own sizes, and up to four times the largest.
         if (const std::vector<TaskContention::Record>& runs = analysis_.contention().runs; !runs.empty()) {
             const auto workersOf = [&](double cores) {
@@ -147,6 +147,7 @@ public:
             for (const double times : {1.5, 2.0, 3.0, 4.0}) shown.insert(workersOf(times * runs.back().cores));
         }
         std::set<std::uint32_t> first = shown;
+        if (isLarge()) first.erase(first.upper_bound(rounded(2 * own)), first.end());
         first.insert(rounded(most));
         // Tasks that slow each other may be fastest anywhere below that size.
         for (double count = most / 1.5; !analysis_.contention().steps.empty() && count > std::max(1.0, most / 64.0); count /= 1.5)
@@ -160,6 +161,7 @@ public:
             shown.erase(beyond == shown.end() ? beyond : std::next(beyond), shown.end());
             shown.insert(enough->workers);
         }
+        if (Status done = simulate(shown); !done) return done;
         for (const std::uint32_t count : shown)
             if (const std::optional<WorkerPoint>& point = tried_[count]) analysis_.curve.push_back(*point);
         for (WorkerPoint& point : analysis_.curve) addRange(point);
@@ -169,6 +171,13 @@ public:
     }
 
 private:
+    // Each simulation takes long enough to be felt, so fewer sizes are tried.
+    [[nodiscard]] bool isLarge() const { return analysis_.run->scenario->graph->taskCount() > 100'000; }
+    // So few workers cannot keep up with the arriving work, and their growing queue is slow to simulate.
+    [[nodiscard]] bool isOverloaded(std::uint32_t count) const {
+        const Run& run = *analysis_.run;
+        return run.scenario->work.arrives && run.totals.busySeconds > analysis_.coresOf(count) * run.totals.lastCommit.seconds();
+    }
     [[nodiscard]] std::vector<Setting> settingsOf(std::uint32_t count) const {
         return settingsOfSize(analysis_.run->scenario->file, *variants_.variation().cluster(nullptr), analysis_.settingOf(count));
     }
@@ -189,8 +198,8 @@ private:
         return Done{};
     }
 
-    // Narrows the gap below the first sufficient size, to one worker or a tenth. `isCapped`: the tasks could use more than were
-    // tried.
+    // Narrows the gap below the first sufficient size, to one worker or a tenth, and for a large run to a fifth. `isCapped`: the
+    // tasks could use more than were tried.
     Status findEnough(bool isCapped) {
         for (;;) {
             std::uint32_t largest = 0, fewer = 0;
@@ -205,7 +214,7 @@ private:
             const std::uint32_t enough = analysis_.enough.value_or(analysis_.own).workers;
             const std::uint32_t between =
                 rounded(std::max(fewer + 1, static_cast<std::uint32_t>(std::sqrt(1.0 * fewer * enough))));
-            if (between >= enough || 10 * (enough - fewer) <= enough) {
+            if (between >= enough || (isLarge() ? 5 : 10) * (enough - fewer) <= enough) {
                 if (enough == largest && (isCapped || !tried_.rbegin()->second)) analysis_.enough.reset();
                 return Done{};
             }

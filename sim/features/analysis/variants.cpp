@@ -53,11 +53,13 @@ std::optional<AnalysisVariants::Outcome> AnalysisVariants::simulateOne(const Var
 
 Result<std::vector<std::optional<AnalysisVariants::Outcome>>> AnalysisVariants::simulate(
     const std::vector<Variant>& variants) const {
+    const auto keyOf = [](const Variant& each) { return std::pair(settingsText(each.settings), each.dropsAssumedDependencies); };
     std::vector<std::optional<Outcome>> outcomes(variants.size());
     Progress counted;
     counted.isPartOf(progress_);
     const RunSimulator simulator = [&](std::size_t index) {
-        outcomes[index] = simulateOne(variants[index]);
+        const auto known = known_.find(keyOf(variants[index]));
+        outcomes[index] = known != known_.end() ? known->second : simulateOne(variants[index]);
         return true;
     };
     if (const Status done = simulateOnThreads(
@@ -65,6 +67,7 @@ Result<std::vector<std::optional<AnalysisVariants::Outcome>>> AnalysisVariants::
         !done)
         return done.error();
     if (progress_.cancelled()) return failure("interrupted");
+    for (std::size_t i = 0; i < variants.size(); ++i) known_.emplace(keyOf(variants[i]), outcomes[i]);
     return outcomes;
 }
 

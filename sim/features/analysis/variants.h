@@ -1,7 +1,10 @@
 // Simulations of one scenario with other settings.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "core/scenario/workload/import_cache.h"
@@ -29,7 +32,8 @@ public:
 
     [[nodiscard]] const ScenarioVariation& variation() const { return variation_; }
     [[nodiscard]] std::optional<Outcome> outcomeOf(const RunMeasures& measures) const;
-    // A variant has no outcome if it cannot be built, is too small for a task, or does not finish.
+    // A variant has no outcome if it cannot be built, is too small for a task, or does not finish. Each is simulated
+    // only once. Not thread-safe.
     [[nodiscard]] Result<std::vector<std::optional<Outcome>>> simulate(const std::vector<Variant>& variants) const;
     // The complete run with all its records; null if there is none.
     [[nodiscard]] RunPtr recordedRun(const std::vector<Setting>& settings) const;
@@ -44,6 +48,7 @@ private:
     ImportCache& imports_;
     unsigned threads_;
     const Progress& progress_;
+    mutable std::map<std::pair<std::string, bool>, std::optional<Outcome>> known_;  // by the members of a Variant
 };
 
 }  // namespace loom
