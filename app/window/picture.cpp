@@ -81,13 +81,16 @@ Status awaitOpening(MainWindow& window, const PictureOrder& order) {
         return studio.document().empty() && window.pages().current().tab != MainTab::watch && !studio.engine().busy() &&
                ranges::none_of(featureFiles(), [&](const FeatureFiles& each) { return each.isBusy(studio); });
     };
-    if (!waitFor(order.patience * 1000, [&] { return !opened || window.ready() || withoutDocument(); }))
-        return failure("the run did not end within %1 s", {order.patience});
+    // The views of a large run are never idle while it plays.
+    const auto isOpen = [&] {
+        studio.playback().setPlaying(false);
+        return !opened || window.ready() || withoutDocument();
+    };
+    if (!waitFor(order.patience * 1000, isOpen)) return failure("the run did not end within %1 s", {order.patience});
     for (const FeatureFiles& each : featureFiles())
         if (Status read = each.status(studio); !read) return read;
     if (const QString kept = studio.whyKept(order.file); opened && !kept.isEmpty())
         return failure(Message::verbatim(kept.toStdString()));
-    studio.playback().setPlaying(false);
     return opened;
 }
 

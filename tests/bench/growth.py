@@ -19,7 +19,7 @@ import tempfile
 from pathlib import Path
 
 from growth_cases import NOT_MEASURED, Case, cases_of
-from growth_inputs import FORMATS
+from growth_inputs import USUAL_SHAPES
 from regression import CommandFailed, Cost, measure
 
 FACTOR = 10
@@ -78,9 +78,9 @@ class Bench:
         os.environ.update(QT_QPA_PLATFORM="offscreen", XDG_CONFIG_HOME=str(self.folder), XDG_DATA_HOME=str(self.folder))
         print("| format | run | analyze | compare | plan | window |\n" + "| --- " * 6 + "|")
         good = True
-        for name in (name for name in FORMATS if re.search(only, name)):
+        for name in (name for name in USUAL_SHAPES if re.search(only, name)):
             with open(self.folder / "input", "w") as file:
-                file.writelines(FORMATS[name](rows))
+                file.writelines(USUAL_SHAPES[name](rows))
             cells = []
             for program, command in commands:
                 try:

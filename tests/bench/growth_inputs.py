@@ -120,3 +120,14 @@ FORMATS = {
     "table of tasks": rows("Task,Duration,Depends on\nt0,0:30:00,", "t$i,0:30:00,t$parent"),
     "matrix of run times": rows("task,P1,P2,P3", "t$i,14,16,9"),
 }
+
+# Above, a build has nearly as many workers as steps, and each task of Spark is a job. That tries the importers. These are the
+# shapes of real files, for growth.py --waits.
+USUAL_SHAPES: dict[str, Writer] = FORMATS | {
+    "Ninja log": rows("# ninja log v5", "$submit\t$end\t0\tt$i.o\t$i"),
+    "Spark event log": rows(
+        '{"Event":"SparkListenerLogStart","Spark Version":"3.1.1"}',
+        '{"Event":"SparkListenerExecutorAdded","Timestamp":1,"Executor ID":"1","Executor Info":{"Host":"h","Total Cores":8}}',
+        '{"Event":"SparkListenerJobStart","Job ID":0,"Submission Time":$submit,"Stage IDs":[0],"Stage Infos":[{"Stage ID":0}]}',
+        '{"Event":"SparkListenerTaskEnd","Stage ID":0,"Task Info":{"Index":$i,"Launch Time":$submit,"Finish Time":$end}}'),
+}

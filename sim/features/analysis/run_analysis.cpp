@@ -172,7 +172,7 @@ public:
 
 private:
     // Each simulation takes long enough to be felt, so fewer sizes are tried.
-    [[nodiscard]] bool isLarge() const { return analysis_.run->scenario->graph->taskCount() > 100'000; }
+    [[nodiscard]] bool isLarge() const { return analysis_.run->scenario->graph->taskCount() >= 50'000; }
     // So few workers cannot keep up with the arriving work, and their growing queue is slow to simulate.
     [[nodiscard]] bool isOverloaded(std::uint32_t count) const {
         const Run& run = *analysis_.run;

@@ -161,6 +161,7 @@ RecordedRoom::Fit RecordedRoom::fitOf(std::size_t job, double now) const {
         const Bin& bin = bins_[number];
         const double nextUse = bin.starts.empty() ? wholeUntil_ : bin.starts.back();
         const bool isDead = !nodeOfHost_.empty() && bin.busyUntil <= now && nextUse - bin.busyUntil >= kSecondsOfDeadNode;
+        if (isDead && dead >= demand.leastRoom) continue;
         anyLives = anyLives || !isDead;
         (isDead ? dead : live) += partsIn(bin.free, demand.ofPart, demand.together);
         if (live >= demand.leastRoom) return Fit::fits;
