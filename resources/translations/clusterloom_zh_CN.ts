@@ -3606,6 +3606,10 @@
         <source>delayed by a failure</source>
         <translation>因故障而推迟</translation>
     </message>
+    <message>
+        <source>waiting for its turn</source>
+        <translation>等待轮到它</translation>
+    </message>
 </context>
 <context>
     <name>PeopleTimeline</name>

@@ -302,6 +302,8 @@
   <translation>%1 个输入在 %3 个工作者上用了 %2。预测为 %4，这次运行%select{不在|在}5其 %6 到 %7 的范围内。</translation></message>
 <message><source>%1 %plural{instance|instances}1</source>
   <translation>%1 个实例</translation></message>
+<message><source>%1 %plural{instance|instances}1 would suit the load if each worker had a core; 'instances' sets their number</source>
+  <translation>若每个工作进程各有一个核心，%1 个实例即可承担该负载；可用 'instances' 设置实例数</translation></message>
 <message><source>%1 %plural{is|are}2 assumed to start in term %3, because a majority has elected the leader of that term.</source>
   <translation>假定 %1 从任期 %3 开始，因为该任期的领导者是由多数派选出的。</translation></message>
 <message><source>%1 %plural{is|are}2 down, without a decision.</source>
@@ -992,6 +994,8 @@
   <translation>%1（仿真时段内）</translation></message>
 <message><source>%1 from %2 to %3</source><comment>register</comment>
   <translation>%1：从 %2 到 %3</translation></message>
+<message><source>%1 gets fewer parts, taking %2</source>
+  <translation>%1 得到的份数更少，耗时 %2</translation></message>
 <message><source>%1 given up for the deadline</source>
   <translation>%1 个因截止时间而放弃</translation></message>
 <message><source>%1 gold items</source>
@@ -3440,6 +3444,8 @@
   <translation>每百万个输出词元的费用为 %1，副本饱和时为 %2；两种词元合计，每百万个的费用为 %3。</translation></message>
 <message><source>A million requests cost %1.</source>
   <translation>每百万个请求的费用为 %1。</translation></message>
+<message><source>A moved task starts once its inputs have come and its node is free.</source>
+  <translation>被移动的任务在输入到齐且节点空闲后才开始。</translation></message>
 <message><source>A new executor on %node offers %1 slots.</source>
   <translation>%node 上的新执行器提供 %1 个槽位。</translation></message>
 <message><source>A new node is taken to reserve as much for the system as today's are known to, and to have their labels and taints.</source>
@@ -3900,6 +3906,8 @@
   <translation>更改自动伸缩器…</translation></message>
 <message><source>Change the policy%select{| and add %2}1</source>
   <translation>更改策略%select{|并增加 %2}1</translation></message>
+<message><source>Changes of policy, such as backfilling, are tried only without offers, growth and a budget.</source>
+  <translation>只有在不涉及报价、增长和预算时，才会尝试回填等策略调整。</translation></message>
 <message><source>Checked with %1 fresh seeds: %2 % of %3 (%4)%select{, %5|}7. %6</source>
   <translation>用 %1 个新种子检验：%2% 的 %3 满足目标（%4）%select{，%5|}7。%6</translation></message>
 <message><source>Checkpoint at Daly's interval</source>
@@ -4156,8 +4164,8 @@
   <translation>条目</translation></message>
 <message><source>Equally long ones go in the order of the file, which can change the result.</source>
   <translation>时长相同的任务按文件中的顺序安排，这可能改变结果。</translation></message>
-<message><source>Erlang's formula holds for one queue; with a queue at each instance, requests wait longer.</source>
-  <translation>Erlang 公式适用于单一队列；每个实例各有队列时，请求等待更久。</translation></message>
+<message><source>Erlang's formula holds for one queue; a queue at each instance adds waiting.</source>
+  <translation>Erlang 公式适用于单一队列；每个实例各有队列会增加等待。</translation></message>
 <message><source>Errors that workers share cannot be seen without ground truth: expect less than the fit says.</source>
   <translation>没有真值就看不出标注员共同的错误：实际会低于拟合的结果。</translation></message>
 <message><source>Estimates</source>
@@ -4306,8 +4314,8 @@
   <translation>标识符有 %1 位。查找止于键之前的节点，由它给出自己的后继。</translation></message>
 <message><source>If a %select{node|zone}1 is lost, no other place was found for up to %2 %plural{pod|pods}2 (first: %3); %4 nodes hold the rest.</source>
   <translation>如果一个%select{节点|可用区}1失效，最多有 %2 个 Pod 找不到别的位置（第一个：%3）；%4 个节点可容纳其余的 Pod。</translation></message>
-<message><source>If a node is lost%select{| at the horizon}2, up to %1 %plural{pod has|pods have}1 no place%hint{; --fail 'a node crashes at 1 s' plans for that}.</source>
-  <translation>如果%select{|在规划期末}2损失一个节点，最多有 %1 个 Pod 放不下%hint{；--fail 'a node crashes at 1 s' 可按此规划}。</translation></message>
+<message><source>If a node is lost%select{| at the horizon}2%select{| while spot nodes are reclaimed}3, up to %1 %plural{pod has|pods have}1 no place%select{| within the goal on utilisation}4%hint{; --fail 'a node crashes at 1 s' plans for that}.</source>
+  <translation>如果%select{|在规划期末}2%select{|有竞价节点被回收时}3损失一个节点，%select{|在利用率目标之内}4最多有 %1 个 Pod 放不下%hint{；--fail 'a node crashes at 1 s' 可按此规划}。</translation></message>
 <message><source>If all costs of '%1' are %2 % higher, the option '%3' is cheaper.</source>
   <translation>如果“%1”的各项成本都高出 %2%，方案“%3”就更便宜。</translation></message>
 <message><source>If it is that much longer, it takes %1 instances to keep up at all.</source>
@@ -5746,8 +5754,8 @@
   <translation>基准测试只有均值，无法留出请求用于检验。每步耗时的不确定度按 %1 计。</translation></message>
 <message><source>The best within the other goals is %1 (%2).</source>
   <translation>只满足其余目标时，最好的结果是%1（%2）。</translation></message>
-<message><source>The break-even is the time from which on a purchase has cost less than renting %1.</source>
-  <translation>回本期是指从何时起，购买的累计成本一直低于租用 %1。</translation></message>
+<message><source>The break-even is the time from which on a purchase has cost less than renting %1. It leaves out replacements after the horizon.</source>
+  <translation>回本期是指从何时起，购买的累计成本一直低于租用 %1。它不计规划期之后的更换。</translation></message>
 <message><source>The budget is %1.</source>
   <translation>预算为 %1。</translation></message>
 <message><source>The budget is the limit: every size that is enough for the work costs more.</source>
@@ -5878,6 +5886,8 @@
   <translation>该公式忽略对核的等待。</translation></message>
 <message><source>The formula is for a mean request of %1 that runs in one place and never waits.</source>
   <translation>公式针对计算量为 %1 的平均请求，假设它只在一处运行且无需等待。</translation></message>
+<message><source>The formula lets any number of calls queue at a later tier; few callers wait less there.</source>
+  <translation>公式假定任意多的调用都可在后续层排队；调用方较少时，等待会更短。</translation></message>
 <message><source>The formula only estimates the time of the slowest of parallel calls.</source>
   <translation>对并行调用中最慢者的用时，该公式只是估计。</translation></message>
 <message><source>The formulas assume Poisson arrivals; bursts make requests wait longer.</source>
@@ -6108,8 +6118,8 @@
   <translation>节点没有标明多个可用区，因此未考察可用区失效的情形。</translation></message>
 <message><source>The nodes that are up are not enough for it (cores needed: %1).</source>
   <translation>在线的节点不够它用（需要 %1 个核心）。</translation></message>
-<message><source>The number of workers is assumed%hint{; set it with --workers}.</source>
-  <translation>工作节点数是假设的%hint{；可用 --workers 设置}。</translation></message>
+<message><source>The number of instances was not searched, so fewer may be enough%hint{; add --vary nodes=… to search it}.</source>
+  <translation>没有搜索实例数，更少的实例也可能够用%hint{；加上 --vary nodes=… 即可搜索}。</translation></message>
 <message><source>The offer '%1' is left out, because its price is '%2'.</source>
   <translation>报价“%1”的价格是“%2”，因此未纳入比较。</translation></message>
 <message><source>The order is for %1 now (%2)%select{|, and then %4 a month}3.</source>
@@ -6184,6 +6194,8 @@
   <translation>预测失败：%1</translation></message>
 <message><source>The price is assumed%hint{; --price sets yours}.</source>
   <translation>价格是假设的%hint{；可用 --price 指定}。</translation></message>
+<message><source>The price is taken to be that of one %select{worker|node|core}1 for an hour.</source>
+  <translation>价格按每个%select{工作节点|节点|核心}1每小时计。</translation></message>
 <message><source>The prices are examples.</source>
   <translation>这些价格只是示例。</translation></message>
 <message><source>The prices in %1 per GPU-hour are: %2.</source>
@@ -6240,6 +6252,8 @@
   <translation>%node 的 raylet（利用率 %1）把 %task 的请求转给 %other：据它所知，后者利用率为 %2 且有空位。</translation></message>
 <message><source>The record ends in %1, but the stated beginning moves that to %2. Dates and growth count from there%hint{; leave out --begins to count from the record}.</source>
   <translation>记录结束于 %1，但指定的开始时间把它移到了 %2。日期和增长都从那时算起%hint{；去掉 --begins 则从记录算起}。</translation></message>
+<message><source>The record is assumed to have had %1 %plural{worker|workers}1%hint{; --workers simulates another number}.</source>
+  <translation>假定该记录使用了 %1 个工作节点%hint{；--workers 可模拟其他数量}。</translation></message>
 <message><source>The recorded answers, of which %1 are right, hold no more; a plan cannot ask for new ones.</source>
   <translation>已记录的回答（正确率 %1）已经用尽，规划不能再要新的回答。</translation></message>
 <message><source>The recorded run</source>
@@ -6252,6 +6266,8 @@
   <translation>从 %task 起的 reduce 可以开始：%2 个 map 已完成 %1 个。</translation></message>
 <message><source>The replay of the record takes %1 instead of %2: %select{the run did more at once than is replayed|its tasks also waited for something that is not replayed, such as a queue}3.</source>
   <translation>重放该记录用时 %1，而不是 %2：%select{实际运行的并行度高于重放|其任务还等待了未被重放的事物，例如队列}3。</translation></message>
+<message><source>The replay of the record takes %1 instead of %2: the report states neither its workers nor their start-up.</source>
+  <translation>记录的重放耗时 %1，而不是 %2：报告既未说明工作节点数，也未说明其启动时间。</translation></message>
 <message><source>The replica on %node computes from %1 to %2. Steps: %3, each with decodes: %4, prefills: %5, prefill tokens: %6.</source>
   <translation>%node 上的副本从 %1 计算到 %2。共 %3 步，每步解码 %4 个请求，预填充 %5 个请求的 %6 个词元。</translation></message>
 <message><source>The replica on %node is drained, and shuts down.</source>
@@ -6316,6 +6332,8 @@
   <translation>两次运行不同，是因为 %1。</translation></message>
 <message><source>The runs tell little about more than %1.</source>
   <translation>这些运行难以说明超过 %1 时的情况。</translation></message>
+<message><source>The sample is too small to show the effect of an input's size.</source>
+  <translation>样本太小，看不出输入大小的影响。</translation></message>
 <message><source>The sample of %1 is too small to be sure of the mean within 10 %. Take about %2 inputs%hint{, with --sample %2}.</source>
   <translation>%1 个输入的样本太小，无法把均值确定在 10% 以内。请取约 %2 个输入%hint{，即使用 --sample %2}。</translation></message>
 <message><source>The scaled speed-up is %1 − %2 × (%1 − 1) = %3.</source>
@@ -6374,6 +6392,8 @@
   <translation>服务过载：%1。</translation></message>
 <message><source>The session on %node ends after %1.</source>
   <translation>%node 上的会话在持续 %1 后结束。</translation></message>
+<message><source>The set-up alone takes %1.</source>
+  <translation>仅准备时间就需要 %1。</translation></message>
 <message><source>The shuffle of the job of %task has %1 pairs of a map and a reduce: equal fetches are simulated together.</source>
   <translation>%task 所在作业的混洗有 %1 对 map 与 reduce：相同的拉取合并仿真。</translation></message>
 <message><source>The simulated mean wait of %1 is far above the record, so predictions are scaled down. Check that the platform has all nodes, cores and GPUs.</source>
@@ -6556,6 +6576,8 @@
   <translation>这个集群没有机架。</translation></message>
 <message><source>This cluster has no regions or zones; the platform wan has some.</source>
   <translation>这个集群没有区域或可用区；平台 wan 有多个区域。</translation></message>
+<message><source>This cluster has nodes of several kinds, so none were taken away%hint{; --vary nodes=… tries that}.</source>
+  <translation>此集群有多种节点，因此没有尝试减少节点%hint{；可用 --vary nodes=… 尝试}。</translation></message>
 <message><source>This cluster lacks what %1 of the %2 stated failures name, so they are left out.</source>
   <translation>所给的 %2 个故障中，有 %1 个涉及此集群所没有的对象，已略去。</translation></message>
 <message><source>This computer is classifying %1 %plural{image|images}2…</source>
@@ -8354,8 +8376,6 @@
   <translation>要求在 %1 上运行，但 %2</translation></message>
 <message><source>assessment</source>
   <translation>评估</translation></message>
-<message><source>assumed: %1 %plural{instance|instances}1, as if each worker had a core; 'instances' changes that</source>
-  <translation>假定：%1 个实例，按每个工作进程各有一个核心计算；可用 'instances' 更改</translation></message>
 <message><source>assumed: %1 requests arrive a second; 'rate' changes that</source>
   <translation>假定：每秒到达 %1 个请求；可用 'rate' 更改</translation></message>
 <message><source>assumed: a request takes %1; 'time' changes that</source>
@@ -11100,8 +11120,8 @@
   <translation>平均批大小</translation></message>
 <message><source>mean circuit fidelity</source>
   <translation>平均线路保真度</translation></message>
-<message><source>mean difference ± 95 %</source>
-  <translation>平均差 ± 95%</translation></message>
+<message><source>mean difference [95 %]</source>
+  <translation>平均差 [95%]</translation></message>
 <message><source>mean events in the system</source>
   <translation>系统中的平均事件数</translation></message>
 <message><source>mean inter-token latency</source>
@@ -16976,8 +16996,8 @@
   <translation>相对最佳、最差：%1 落后于该算例最佳者多少（算术平均、最大值）；%select{|相对下界：下界的平均倍数；}2</translation></message>
 <message><source>vs bound</source>
   <translation>下界的倍数</translation></message>
-<message><source>vs first ± 95 %</source>
-  <translation>比第一名多 ± 95%</translation></message>
+<message><source>vs first [95 %]</source>
+  <translation>比第一名多 [95%]</translation></message>
 <message><source>vs first: the difference to the first row, as a geometric mean over the cases</source>
   <translation>相对第一名：与第一行的差距，取各算例的几何平均</translation></message>
 <message><source>wait (Little's law)</source>
