@@ -16,15 +16,15 @@ PathRow::PathRow(const ScheduleIndex& index, std::shared_ptr<const LimitingPath>
     outline.rows.push_back({.name = tr("critical path"), .isNote = true, .isHead = true});
 }
 
-// Under a static schedule, a core may stay idle for a task that is planned earlier.
-QString PathRow::waitText(std::size_t wait, bool isAfterLoss) const {
-    return std::array{isAfterLoss ? tr("delayed by a failure") : tr("cannot start yet"),
-                      index_.model().run()->plan.empty() ? tr("waiting for a core") : tr("waiting for its turn"),
+QString PathRow::waitText(std::size_t wait, bool isAfterLoss) {
+    return std::array{isAfterLoss ? tr("delayed by a failure") : tr("cannot start yet"), tr("waiting for a core"),
                       tr("waiting for data")}
         .at(wait);
 }
 
 QString PathRow::waitTextOf(const TimeBar& bar) const {
+    // Under a static schedule, a core may stay idle for a task that is planned earlier.
+    if (bar.look == kPathWaitLooks + kForCore && !index_.model().run()->plan.empty()) return tr("waiting for its turn");
     const ChainStep& step = path_->chain[bar.id];
     return waitText(bar.look - kPathWaitLooks, step.cause == ChainCause::retry || step.recovering > Time::zero());
 }

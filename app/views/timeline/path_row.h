@@ -27,7 +27,7 @@ private:
     // A blocked task waits for its release or for a recovery.
     static constexpr std::size_t kBlocked = 0, kForCore = 1, kForData = 2, kWaits = 3;
     static_assert(kPathWaitLooks + kWaits == kPhaseLooks);
-    [[nodiscard]] QString waitText(std::size_t wait, bool isAfterLoss) const;
+    static QString waitText(std::size_t wait, bool isAfterLoss);
     [[nodiscard]] QString waitTextOf(const TimeBar& bar) const;
     static bool isWait(const TimeBar& bar) { return bar.look >= kPathWaitLooks && bar.look < kPhaseLooks; }
 
