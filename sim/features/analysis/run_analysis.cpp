@@ -215,7 +215,8 @@ private:
             const std::uint32_t between =
                 rounded(std::max(fewer + 1, static_cast<std::uint32_t>(std::sqrt(1.0 * fewer * enough))));
             if (between >= enough || (isLarge() ? 5 : 10) * (enough - fewer) <= enough) {
-                if (enough == largest && (isCapped || !tried_.rbegin()->second)) analysis_.enough.reset();
+                // A size near the largest that was tried does not show that the curve is flat.
+                if (isCapped ? 2 * enough > largest : enough == largest && !tried_.rbegin()->second) analysis_.enough.reset();
                 return Done{};
             }
             if (Status done = simulate({between}); !done) return done;
