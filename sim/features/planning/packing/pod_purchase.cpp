@@ -67,10 +67,9 @@ public:
         if (purchase.meetsGoals() && stranded > 0)
             wording.frame.risks.insert(
                 wording.frame.risks.begin(),
-                Message("If a node is lost%select{| at the horizon}2%select{| while spot nodes are reclaimed}3, up to %1 "
-                        "%plural{pod has|pods "
-                        "have}1 no place%select{| within the goal on utilisation}4%hint{; --fail 'a node crashes at 1 s' plans "
-                        "for that}.",
+                Message("If a node is lost%select{| at the horizon}2%select{| while spot nodes are reclaimed}3, "
+                        "up to %1 %plural{pod has|pods have}1 no place%select{| within the goal on utilisation}4"
+                        "%hint{; --fail 'a node crashes at 1 s' plans for that}.",
                         {stranded, terms_.growth.share > 0, purchase.hasSpot(purchase.answer()), question_.usableShare < 1}));
         if (!purchase.meetsGoals())
             wording.gravest.push_back(

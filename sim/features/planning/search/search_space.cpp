@@ -207,7 +207,7 @@ private:
     }
 
     Status readBudget() {
-        const Status read = readPurchaseOrBudget(keys_, question_);
+        Status read = readPurchaseOrBudget(keys_, question_);
         // Offers price only the nodes that are added as such, so any other sizes count in node-hours.
         const auto bringsPrices = [](const Axis& axis) { return axis.path == kClusterAdd || axis.path.starts_with("prices"); };
         if (!question_.purchase && !question_.choosesKinds() && !instanceTypesOf(*subject_.scenario).empty() &&
