@@ -3607,8 +3607,8 @@
         <translation>因故障而推迟</translation>
     </message>
     <message>
-        <source>waiting for its turn</source>
-        <translation>等待轮到它</translation>
+        <source>In a fixed plan, even an idle core is kept for the task that is planned next.</source>
+        <translation>在固定方案中，即使核心空闲，也会留给方案中的下一个任务。</translation>
     </message>
 </context>
 <context>
@@ -10716,8 +10716,8 @@ Click for the other formulas.</source>
         <translation>时间花在了哪里</translation>
     </message>
     <message>
-        <source>The critical path of each run and each failover as a stacked bar</source>
-        <translation>以堆叠条形显示每次运行的关键路径和每次故障切换</translation>
+        <source>The critical chain of each run and each failover as a stacked bar</source>
+        <translation>以堆叠条形显示每次运行的关键链和每次故障切换</translation>
     </message>
     <message>
         <source>Bar</source>
@@ -10795,12 +10795,12 @@ Click for the other formulas.</source>
         <translation>误报 %1 次。</translation>
     </message>
     <message>
-        <source>Of the critical path, %1 is recovering and %2 is wasted.</source>
-        <translation>关键路径上，恢复用了 %1，浪费了 %2。</translation>
+        <source>Of the critical chain, %1 is recovering and %2 is wasted.</source>
+        <translation>关键链上，恢复用了 %1，浪费了 %2。</translation>
     </message>
     <message>
-        <source>Nothing on the critical path was done twice.</source>
-        <translation>关键路径上没有重做的工作。</translation>
+        <source>Nothing on the critical chain was done twice.</source>
+        <translation>关键链上没有重做的工作。</translation>
     </message>
     <message>
         <source>Compare with the run without failures</source>
@@ -14415,6 +14415,10 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
     <message>
         <source>the critical path waits %1</source>
         <translation>关键路径等待 %1</translation>
+    </message>
+    <message>
+        <source>the critical path waits %1, and failures and checkpoints add %2</source>
+        <translation>关键路径等待 %1，故障和检查点另占 %2</translation>
     </message>
 </context>
 <context>

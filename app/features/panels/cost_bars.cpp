@@ -39,7 +39,7 @@ void paintCostPiece(QPainter& painter, const QRectF& box, TaskState state, const
 CostBars::CostBars(QWidget* parent) : Canvas(parent) {
     setObjectName(QStringLiteral("costBars"));
     setAccessibleName(tr("Where the time went"));
-    setAccessibleDescription(tr("The critical path of each run and each failover as a stacked bar"));
+    setAccessibleDescription(tr("The critical chain of each run and each failover as a stacked bar"));
 }
 
 void CostBars::setStacks(std::vector<CostStack> stacks) {

@@ -98,11 +98,11 @@ QString detectionSentence(const RecoveryTimes& recovery) {
 QString costsSentence(const RunCosts& costs) {
     QStringList said{delaySentence(costs)};
     if (costs.path.lost() > Time::zero())
-        said << CostsPanel::tr("Of the critical path, %1 is recovering and %2 is wasted.")
+        said << CostsPanel::tr("Of the critical chain, %1 is recovering and %2 is wasted.")
                     .arg(briefSeconds(costs.path[PathPart::recovering].seconds()),
                          briefSeconds(costs.path[PathPart::wasted].seconds()));
     else
-        said << CostsPanel::tr("Nothing on the critical path was done twice.");
+        said << CostsPanel::tr("Nothing on the critical chain was done twice.");
     if (const double wasted = costs.digest->metrics.wastedSeconds; wasted > 0)
         said << CostsPanel::tr("Summed over the cores, %1 of work was wasted.").arg(briefSeconds(wasted));
     return joinedSentences(said << detectionSentence(costs.recovery));

@@ -1,4 +1,4 @@
-// "What did the failures cost?": a sentence, the critical paths of the run and its baseline, the failovers, and what would have
+// "What did the failures cost?": a sentence, the critical chains of the run and its baseline, the failovers, and what would have
 // saved it.
 #pragma once
 

@@ -23,8 +23,6 @@ QString PathRow::waitText(std::size_t wait, bool isAfterLoss) {
 }
 
 QString PathRow::waitTextOf(const TimeBar& bar) const {
-    // Under a static schedule, a core may stay idle for a task that is planned earlier.
-    if (bar.look == kPathWaitLooks + kForCore && !index_.model().run()->plan.empty()) return tr("waiting for its turn");
     const ChainStep& step = path_->chain[bar.id];
     return waitText(bar.look - kPathWaitLooks, step.cause == ChainCause::retry || step.recovering > Time::zero());
 }
@@ -72,10 +70,12 @@ QStringList PathRow::namesOf(const TimeBar& bar) const {
 
 QString PathRow::describe(const TimeBar& bar) const {
     const QString length = briefSeconds((bar.end - bar.begin).seconds());
-    return QStringList{index_.nameOf(toQString(index_.scenario().graph->name(path_->chain[bar.id].task))),
-                       labelled(isWait(bar) ? waitTextOf(bar) : tr("runs"), length),
-                       tr("%1 to %2").arg(momentText(bar.begin), momentText(bar.end))}
-        .join(u'\n');
+    QStringList lines{index_.nameOf(toQString(index_.scenario().graph->name(path_->chain[bar.id].task))),
+                      labelled(isWait(bar) ? waitTextOf(bar) : tr("runs"), length),
+                      tr("%1 to %2").arg(momentText(bar.begin), momentText(bar.end))};
+    if (bar.look == kPathWaitLooks + kForCore && !index_.model().run()->plan.empty())
+        lines << tr("In a fixed plan, even an idle core is kept for the task that is planned next.");
+    return lines.join(u'\n');
 }
 
 }  // namespace loom

@@ -58,6 +58,13 @@ PaneGrid::PaneGrid(Comparison* comparison)
 int PaneGrid::columnsFor(std::size_t panes) { return panes <= kMaxStacked ? 1 : panes <= 8 ? 2 : panes <= 12 ? 3 : 4; }
 int PaneGrid::rowsFor(std::size_t panes) { return (static_cast<int>(panes) + columnsFor(panes) - 1) / columnsFor(panes); }
 
+QString PaneGrid::waitsText(const PathTimes& path) const {
+    const QString waits = comparison_->valueText(path.waitingForCore + path.waitingForData);
+    return path.failures > 0 ? tr("the critical path waits %1, and failures and checkpoints add %2")
+                                   .arg(waits, comparison_->valueText(path.failures))
+                             : tr("the critical path waits %1").arg(waits);
+}
+
 QString PaneGrid::titleOf(std::size_t place) const {
     using Runs = ComparedRuns;
     const CompareSide& side = *panes_[place].side;
@@ -76,8 +83,7 @@ QString PaneGrid::titleOf(std::size_t place) const {
     else if (columns() == 1 && side.seconds() > 0 && side.digest->jobs)
         parts << tr("mean wait %1").arg(cell(Runs::meanWaitColumn));
     else if (const auto path = side.view.path(); path && columns() == 1 && comparison_->metric().isMakespan())
-        parts << tr("the critical path waits %1")
-                     .arg(comparison_->valueText(path->total.waitingForCore + path->total.waitingForData));
+        parts << waitsText(path->total);
     if (columns() == 1 && side.seconds() > 0 && side.digest->bill && side.digest->bill->cost) parts << cell(Runs::costColumn);
     return parts.join(QStringLiteral(" · "));
 }

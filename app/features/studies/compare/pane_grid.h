@@ -13,6 +13,7 @@ class QLabel;
 namespace loom {
 
 class PaneLegend;
+struct PathTimes;
 class TimeCanvas;
 class TimelineView;
 
@@ -48,6 +49,7 @@ private:
     };
     [[nodiscard]] int columns() const { return columnsFor(count()); }
     [[nodiscard]] int rows() const { return rowsFor(count()); }
+    [[nodiscard]] QString waitsText(const PathTimes& path) const;
     [[nodiscard]] QString titleOf(std::size_t place) const;
     // Also tells every timeline whether it has the axis and where its plot begins.
     std::vector<Cell> arrange(const QRect& area, int headHeight);
