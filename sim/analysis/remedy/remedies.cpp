@@ -12,6 +12,7 @@
 #include "core/base/stable_sort.h"
 #include "core/base/units.h"
 #include "core/model/platform/computing_nodes.h"
+#include "core/results/trace/metrics/core_time.h"
 #include "core/systems/system.h"
 #include "sim/analysis/remedy/run_symptoms.h"
 #include "sim/extension/sim_feature.h"
@@ -142,6 +143,14 @@ std::vector<Remedy> candidateRemedies(const Run& actual) { return RemedyCandidat
 constexpr double kNoticeableDelay = 1.05;  // of the undisturbed makespan
 constexpr double kEqualCost = 1.01;        // of the least
 
+// A result that was lost after its task had finished counts as both busy and wasted in the metrics, and only once here.
+double coreSecondsOf(const MeasuredRun& measured) {
+    const Metrics& metrics = measured.measures.metrics();
+    if (metrics.wastedSeconds == 0) return metrics.busySeconds;
+    const CoreTime time = coreTimeOf(*measured.run);
+    return std::clamp(time.work + time.lost + time.programs, metrics.busySeconds, metrics.busySeconds + metrics.wastedSeconds);
+}
+
 RunHarm harmOf(const MeasuredRun& measured) {
     const auto valueOr = [&](std::string_view name, double otherwise) {
         const Result<MeasureValue> found = measured.measures.value(name);
@@ -153,7 +162,7 @@ RunHarm harmOf(const MeasuredRun& measured) {
             .wrongResults = valueOr("wrongResults", 0),
             .unfinished = static_cast<double>(measured.measures.fates().tasks - metrics.committed),
             .makespan = metrics.makespan,
-            .cost = valueOr("cost", metrics.busySeconds + metrics.wastedSeconds)};
+            .cost = valueOr("cost", coreSecondsOf(measured))};
 }
 
 class RemedyTrials {
