@@ -5,6 +5,7 @@
 #include <cmath>
 #include <map>
 #include <ranges>
+#include <set>
 
 #include "core/base/ranges.h"
 #include "core/base/stable_sort.h"
@@ -24,11 +25,28 @@ namespace {
 
 constexpr double kLeastGrowth = 1.15;  // the busiest moments of two runs on the same workers differ by less
 
+// The machines on which tasks of several cores ran. The record of such tasks does not tell how many cores a machine has.
+std::set<std::string_view> machinesOf(const ReplayedRecord& record) {
+    const Scenario& scenario = *record.replay->scenario;
+    std::set<std::string_view> names;
+    if (scenario.recorded != nullptr && !scenario.graph->coreCounts().empty())
+        for (const RecordedMachine& machine : scenario.recorded->machines) names.insert(machine.name);
+    return names;
+}
+
+// Runs on the same several machines had one cluster, although chance may have kept more of its cores busy in one of them.
+bool haveOtherSizes(const std::vector<ReplayedRecord>& records) {
+    const auto [fewest, most] = std::ranges::minmax(records, {}, &ReplayedRecord::cores);
+    const std::set<std::string_view> machines = machinesOf(most);
+    return most.cores() >= kLeastGrowth * fewest.cores() &&
+           (machines.size() < 2 ||
+            ranges::any_of(records, [&](const ReplayedRecord& each) { return machinesOf(each) != machines; }));
+}
+
 // The place of the record that is simulated. Of runs on the same workers it is the last. Otherwise it is the fastest of the
 // largest, whatever their order, because what else slowed the others would count as contention.
 std::size_t simulatedRecordOf(const std::vector<ReplayedRecord>& records) {
-    const auto [fewest, most] = std::ranges::minmax(records, {}, &ReplayedRecord::cores);
-    if (most.cores() < kLeastGrowth * fewest.cores()) return records.size() - 1;
+    if (!haveOtherSizes(records)) return records.size() - 1;
     const auto rank = [](const ReplayedRecord& record) { return std::pair(record.cores(), -record.recorded()); };
     return static_cast<std::size_t>(std::ranges::max_element(records, {}, rank) - records.begin());
 }
@@ -148,7 +166,7 @@ Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> ot
     std::rotate(records.begin(), records.begin() + static_cast<std::ptrdiff_t>(base),
                 records.begin() + static_cast<std::ptrdiff_t>(base) + 1);
     const auto [fewest, most] = std::ranges::minmax(records, {}, &ReplayedRecord::cores);
-    bool differInSize = most.cores() >= kLeastGrowth * fewest.cores();
+    bool differInSize = haveOtherSizes(records);
     // A larger pool keeps more workers busy, too, and says nothing of their number.
     for (const RecordedPool& one : fewest.replay->scenario->report.replay->pools)
         for (const RecordedPool& other : most.replay->scenario->report.replay->pools)

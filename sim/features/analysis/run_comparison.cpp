@@ -26,16 +26,19 @@ double timeOfRecord(const ReplayedRecord& record) { return record.recorded() > 0
 // The parts of a gap follow the schedule, and so may hide the task whose own time has caused it.
 Message changedStepSentence(const Scenario& slower, const Scenario& faster, double gap) {
     using Times = std::map<std::string_view, std::array<double, 2>>;  // core-seconds in the faster and in the slower run
-    Times tasks, kinds;
+    Times kinds;
+    std::map<std::string_view, Times> tasksOfKind;
     for (const Scenario* run : {&faster, &slower})
         for (std::size_t i = 0; i < run->graph->taskCount(); ++i) {
             const double time =
                 run->graph->work(TaskId(i)) * exactJobCores(*run->graph, TaskId(i)) / run->platform->node(NodeId(0)).speed;
-            tasks[run->graph->name(TaskId(i))][run == &slower ? 1 : 0] += time;
-            kinds[run->graph->kindName(run->graph->kind(TaskId(i)))][run == &slower ? 1 : 0] += time;
+            const std::string_view kind = run->graph->kindName(run->graph->kind(TaskId(i)));
+            tasksOfKind[kind][run->graph->name(TaskId(i))][run == &slower ? 1 : 0] += time;
+            kinds[kind][run == &slower ? 1 : 0] += time;
         }
     const auto growth = [](const Times::value_type& each) { return each.second[1] - each.second[0]; };
-    const auto &task = *std::ranges::max_element(tasks, {}, growth), &kind = *std::ranges::max_element(kinds, {}, growth);
+    const auto& kind = *std::ranges::max_element(kinds, {}, growth);
+    const auto& task = *std::ranges::max_element(tasksOfKind[kind.first], {}, growth);
     if (growth(kind) < gap / 10) return Message("No step has notably more work.");
     // A task without a counterpart may only have another name.
     const auto& [name, times] = 2 * growth(task) > growth(kind) && task.second[0] > 0 ? task : kind;
