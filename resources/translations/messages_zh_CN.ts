@@ -6253,7 +6253,7 @@
 <message><source>The record ends in %1, but the stated beginning moves that to %2. Dates and growth count from there%hint{; leave out --begins to count from the record}.</source>
   <translation>记录结束于 %1，但指定的开始时间把它移到了 %2。日期和增长都从那时算起%hint{；去掉 --begins 则从记录算起}。</translation></message>
 <message><source>The record is assumed to have had %1 %plural{worker|workers}1%hint{; --workers simulates another number}.</source>
-  <translation>假定该记录使用了 %1 个工作节点%hint{；--workers 可模拟其他数量}。</translation></message>
+  <translation>假定该记录使用了 %1 个工作节点%hint{；--workers 可仿真其他数量}。</translation></message>
 <message><source>The recorded answers, of which %1 are right, hold no more; a plan cannot ask for new ones.</source>
   <translation>已记录的回答（正确率 %1）已经用尽，规划不能再要新的回答。</translation></message>
 <message><source>The recorded run</source>
@@ -8386,6 +8386,8 @@
   <translation>假定：后续请求持续到达 %1；可用“duration”更改</translation></message>
 <message><source>assumed: the balancer is round robin; the system's parameter 'balancer' changes that</source>
   <translation>假定：负载均衡器采用轮询；可用系统的参数 'balancer' 更改</translation></message>
+<message><source>assumed: the balancer sends requests to a crashed instance for %1; the system's parameter 'detection' changes that</source>
+  <translation>假定：实例崩溃后，负载均衡器还会向它发送请求 %1；可用系统的参数 'detection' 更改</translation></message>
 <message><source>assumed: the spike lasts %1, which is a quarter of 'duration'</source>
   <translation>假定：高峰持续 %1，即 'duration' 的四分之一</translation></message>
 <message><source>assumed: the steps of '%1' only wait, so the bill counts all cores as idle; 'computes' changes that</source>

@@ -175,7 +175,12 @@ Status checkServiceRun(Scenario& scenario) {
                          {scenario.file.system->name, Text("a crash of a node makes the requests of its instance fail")});
     if (breaksNetwork(failures))
         scenario.warnings.emplace_back(Text("cuts and partitions have no effect, because a service has no network"));
-    if (const ServicePlan& plan = *servicePlanIn(scenario); plan.ignoresSpeed && scenario.file.billing != Billing())
+    const ServicePlan& plan = *servicePlanIn(scenario);
+    if (!(failures.crashes.empty() && failures.random.empty()) && scenario.file.system->find("detection") == nullptr)
+        scenario.warnings.push_back(Message(
+            "assumed: the balancer sends requests to a crashed instance for %1; the system's parameter 'detection' changes that",
+            {formatDuration(plan.detection)}));
+    if (plan.ignoresSpeed && scenario.file.billing != Billing())
         scenario.warnings.push_back(
             Message("assumed: the steps of '%1' only wait, so the bill counts all cores as idle; 'computes' changes that",
                     {plan.job->tiers.front().name}));
