@@ -4,8 +4,8 @@
 #include <cctype>
 
 #include "core/base/nearest.h"
-#include "core/base/pattern.h"
 #include "core/base/ranges.h"
+#include "core/base/typed_text.h"
 #include "core/base/units.h"
 #include "core/extension/core_feature.h"
 #include "core/results/bill/bill_text.h"

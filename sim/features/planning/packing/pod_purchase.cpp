@@ -19,16 +19,8 @@ public:
         : question_(question), snapshot_(std::move(snapshot)), types_(std::move(types)), terms_(terms), progress_(progress) {}
 
     void write(const Message& source, bool listsNodes, PodStudy& study) const {
-        double cores = snapshot_.requested[kPodCpu] / 1000 + snapshot_.requested[kPodMemory] / kBytesOfGib +
-                       0.1 * static_cast<double>(snapshot_.podNames.size());
-        cores *= question_.demand.total();
-        // Under a topology spread, a further node may help only once each zone has its spares.
-        for (const Offer& offer : terms_.offers)
-            if (snapshot_.problem.countsLostNodes())
-                cores =
-                    std::max(cores, static_cast<double>(snapshot_.problem.zones) * (question_.lostNodes + 1) * offer.size.cores);
         const Purchase purchase =
-            choosePurchase(terms_, {[&](const Mix& mix, double demand) { return outcomeOf(mix, demand, true); }, cores,
+            choosePurchase(terms_, {[&](const Mix& mix, double demand) { return outcomeOf(mix, demand, true); }, roughCores(),
                                     kPodsOfAllPackings / (1 + snapshot_.podNames.size()), true,
                                     [&](const Mix& mix, double demand) { return outcomeOf(mix, demand, false); }});
         const Mix& mix = purchase.answer().mix;
@@ -92,6 +84,19 @@ public:
     }
 
 private:
+    // The cores that the pods need today, roughly.
+    [[nodiscard]] double roughCores() const {
+        double cores = snapshot_.requested[kPodCpu] / 1000 + snapshot_.requested[kPodMemory] / kBytesOfGib +
+                       0.1 * static_cast<double>(snapshot_.podNames.size());
+        cores *= question_.demand.total();
+        // Under a topology spread, a further node may help only once each zone has its spares.
+        for (const Offer& offer : terms_.offers)
+            if (snapshot_.problem.countsLostNodes())
+                cores =
+                    std::max(cores, static_cast<double>(snapshot_.problem.zones) * (question_.lostNodes + 1) * offer.size.cores);
+        return cores;
+    }
+
     [[nodiscard]] std::uint32_t nodesOf(const PurchaseOption& option) const {
         return std::accumulate(option.mix.begin(), option.mix.end(), terms_.keepsToday || option.isToday() ? terms_.today : 0);
     }

@@ -164,6 +164,7 @@ private:
             std::ptrdiff_t turn = 0;  // equally full nodes of each kind take turns, so that a smaller cluster keeps its zones
         };
         std::vector<Worker> workers;
+        workers.reserve(packing.kindOfNode.size());
         for (const std::uint32_t kind : packing.kindOfNode) workers.push_back({0, kind});
         for (const std::uint32_t node : packing.nodeOfPod)
             if (node != kNoPlace) ++workers[node].pods;
