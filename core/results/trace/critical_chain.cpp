@@ -332,6 +332,8 @@ private:
     void discountRepeatedWork(std::vector<ChainStep>& chain) const {
         Time counted = Time::zero();
         for (ChainStep& step : chain) {
+            // Among dependencies, the gap before a retry counts as recovery, and holds the lost attempts of the task's successors.
+            if (!followsLanes_ && step.cause == ChainCause::retry) counted += step.recovering;
             const std::vector<std::uint32_t>& commits = commits_[step.task.index()];
             if (commits.empty() || bars()[commits.back()].end != step.end) {
                 counted += step.end - step.begin - step.useful - step.restoring;
