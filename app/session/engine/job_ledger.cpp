@@ -7,6 +7,7 @@
 #include "core/results/trace/committed_spans.h"
 #include "core/results/trace/held_parts.h"
 #include "core/results/trace/record_fits.h"
+#include "core/results/trace/task_fates.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/schedule/batch/batch_rules.h"
 
@@ -71,6 +72,8 @@ std::shared_ptr<const JobLedger> jobLedgerOf(const Run& run) {
     for (std::size_t t = 0; t < graph.taskCount(); ++t) ledger->jobs[t].submit = Time::fromSeconds(graph.release(TaskId(t)));
     enterJobRecords(run, ledger->jobs);
     sumUpJobWaits(*ledger);
+    if (std::ranges::any_of(ledger->jobs, [](const JobEntry& job) { return job.end.isNever(); }))
+        ledger->rejected = rejectedJobs(run);
     ledger->counts = jobCounts(run);
     ledger->recorded = recordedWaitsOf(*run.scenario);
     return ledger;

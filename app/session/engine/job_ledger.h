@@ -34,6 +34,7 @@ struct JobLedger {
     std::vector<TaskId> longest;  // those that waited longest, the longest first
     double meanWait = 0;          // s, of the jobs that have ended
     double p95Wait = 0;           // s, nearest rank
+    std::size_t rejected = 0;     // jobs that the scheduler did not admit
     JobCounts counts;
     std::optional<RecordedWaits> recorded;
 };

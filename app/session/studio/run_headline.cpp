@@ -19,7 +19,6 @@
 #include "app/text/system_text.h"
 #include "app/text/text.h"
 #include "core/model/platform/computing_nodes.h"
-#include "core/results/trace/task_fates.h"
 #include "core/scenario/scenario.h"
 #include "core/scenario/scheduler_choice.h"
 #include "core/scenario/workload/workload_sources.h"
@@ -236,7 +235,7 @@ private:
 
     [[nodiscard]] QString waits(const QString& nodes) const {
         const JobLedger& jobs = *digest_.jobs;
-        const QString count = tr("%Ln job(s)", nullptr, static_cast<int>(jobs.jobs.size() - rejectedJobs(run_)));
+        const QString count = tr("%Ln job(s)", nullptr, static_cast<int>(jobs.jobs.size() - jobs.rejected));
         const QString scheduler = schedulersTitle(scenario_.file);
         if (jobs.longest.empty()) return tr("%1 runs %2 on %3, and none waits.").arg(scheduler, count, nodes);
         return tr("%1 runs %2 on %3: the mean wait is %4, and 95 % start within %5.")
@@ -275,9 +274,9 @@ private:
         if (jobs.counts.withDeadline > 0)
             said << tr("Deadlines missed: %1 of %2.").arg(countText(jobs.counts.missed), countText(jobs.counts.withDeadline));
         if (jobs.counts.killed > 0) said << tr("Killed at their time limit: %1.").arg(countText(jobs.counts.killed));
-        if (const std::size_t rejected = rejectedJobs(run_); rejected > 0)
+        if (jobs.rejected > 0)
             return joinedSentences(said << tr("Rejected: %1 of %2. The others are done after %3.")
-                                               .arg(countText(rejected), countText(jobs.jobs.size()), briefSeconds(end_)));
+                                               .arg(countText(jobs.rejected), countText(jobs.jobs.size()), briefSeconds(end_)));
         return joinedSentences(said << tr("All are done after %1.").arg(briefSeconds(end_)));
     }
 
