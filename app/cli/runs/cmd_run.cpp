@@ -110,7 +110,8 @@ ReportSection remediesSection(const RemedySearch& search, const Scenario& scenar
         section.line(Message("The cheapest remedy that would have saved the run: %1.", {cheapest->what}));
         section.command(shellLine(words));
     } else {
-        section.line(search.undisturbed.complete ? Text("None of these remedies would have saved the run.")
+        section.line(search.actual.isSound()       ? Text("None of these remedies would have made up enough of the delay.")
+                     : search.undisturbed.complete ? Text("None of these remedies would have saved the run.")
                                                  : Text("The run does not finish without its failures either."));
     }
     return section;
