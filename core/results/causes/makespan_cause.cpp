@@ -35,6 +35,7 @@ public:
     [[nodiscard]] GapCause find() const {
         constexpr double kLeastShare = 1.0 / 3;
         if (!(gap() > 0) || worse_.path.empty()) return {};
+        if (GapCause slowed = causeInSlowdown(worse_, better_, gap() / 2); slowed.kind != Kind::none) return slowed;
         const Suspect main =
             std::ranges::max(std::array{failures(), idleNode(), longerTasks(false), slowLink(), newDependency(), moreTasks()}, {},
                              &Suspect::seconds);
@@ -103,7 +104,12 @@ private:
         const double recovery = (worse_.split[PathPart::recovering] - better_.split[PathPart::recovering]).seconds();
         // A repeated task may also wait for a core, which the chain through cores counts as the work of others.
         const double onPath = (pathSplitOf(worse_.path).lost() - pathSplitOf(better_.path).lost()).seconds();
-        const double all = std::max(onPath, std::max(0.0, lost) + std::max({0.0, allDown, recovery}));
+        // The wait for a repetition has cost nothing if each repeated task still ends no later than in the better run.
+        const bool isInTime = !worse_.repeated.empty() && ranges::all_of(worse_.repeated, [&](TaskId task) {
+            return otherRunOf(task) != nullptr && worse_.tasks[task.index()].finish <= otherRunOf(task)->finish;
+        });
+        const double all = isInTime ? (worse_.lostWork - better_.lostWork) / worse_.platform.totalCores() + std::max(0.0, allDown)
+                                    : std::max(onPath, std::max(0.0, lost) + std::max({0.0, allDown, recovery}));
         if (worse_.lost.empty() || (down.seconds > 0 && std::max(allDown, recovery) > lost))
             return {down.seconds > 0 ? all : 0, down.cause};
         const Bar longest = std::ranges::max(worse_.lost, {}, [](const Bar& bar) { return bar.end - bar.begin; });

@@ -16,11 +16,7 @@ double overlapOf(const std::vector<Stretch>& ascending, const Stretch& with) {
 }
 
 ScheduleFacts::ScheduleFacts(const RunFacts& facts)
-    : RunFacts(facts),
-      chain(criticalChain(run)),
-      path(dependencyChain(run)),
-      split(pathSplitOf(chain)),
-      nodes(platform.nodeCount()) {
+    : RunFacts(facts), chain(criticalChain(run)), path(dependencyChain(run)), nodes(platform.nodeCount()) {
     Timeline timeline(graph, platform, *run.trace);
     timeline.update();
     const Time end = run.totals.lastCommit;
@@ -47,6 +43,8 @@ ScheduleFacts::ScheduleFacts(const RunFacts& facts)
             if (each.end >= last.end) last = each;
         }
     }
+    takeSlowdowns(*this);
+    split = pathSplitOf(chain);
     for (const Bar& bar : lost) repeated.insert(bar.task);
     for (const ChainStep& step : path) {
         const ScheduledTask& task = tasks[step.task.index()];

@@ -20,6 +20,16 @@ struct Stretch {
 // The s that they have in common.
 double overlapOf(const std::vector<Stretch>& ascending, const Stretch& with);
 
+// What the critical chain loses to pauses and slow-downs of nodes.
+struct SlowdownLoss {
+    double seconds = 0, ofWorst = 0;  // s in all, and in the one stretch that costs most
+    NodeId node = {};                 // of that stretch
+    TaskId task = {};
+    Time begin = {}, end = {};
+    std::set<TaskId> tasks = {};  // all that lose time
+    bool isPause = false, isOfOneNode = true;
+};
+
 // What a node did until the last commit. Work is in core-seconds.
 struct NodeHistory {
     std::vector<Stretch> idle, outages;
@@ -45,6 +55,7 @@ struct ScheduleFacts : RunFacts {
 
     std::vector<ChainStep> chain, path;  // through cores and inputs, and through inputs alone
     PathSplit split;                     // of `chain`
+    SlowdownLoss slowdown;
     std::vector<NodeHistory> nodes;
     std::vector<Stretch> waits;         // of the tasks of `path` for a core
     std::vector<Stretch> queued;        // in which any task waits for a core
@@ -55,5 +66,10 @@ struct ScheduleFacts : RunFacts {
 
 // In order_cause.cpp. Its kind is none unless a task of the critical path waits longer.
 GapCause causeInOrder(const ScheduleFacts& worse, const ScheduleFacts& better);
+
+// In slowdown_cause.cpp. Sets `slowdown`, and takes the pauses out of the chain's transfers.
+void takeSlowdowns(ScheduleFacts& facts);
+// Its kind is none unless the pauses and slow-downs of nodes explain at least so many seconds.
+GapCause causeInSlowdown(const ScheduleFacts& worse, const ScheduleFacts& better, double seconds);
 
 }  // namespace loom::causes

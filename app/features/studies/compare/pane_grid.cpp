@@ -60,7 +60,7 @@ int PaneGrid::rowsFor(std::size_t panes) { return (static_cast<int>(panes) + col
 
 QString PaneGrid::waitsText(const PathTimes& path) const {
     const QString waits = comparison_->valueText(path.waitingForCore + path.waitingForData);
-    return path.failures > 0 ? tr("the critical path waits %1, and failures and checkpoints add %2")
+    return path.failures > 0 ? tr("the critical path waits %1 for cores and data, and failures and checkpoints add %2")
                                    .arg(waits, comparison_->valueText(path.failures))
                              : tr("the critical path waits %1").arg(waits);
 }

@@ -59,7 +59,7 @@ TEST(ChangeReason, AChainHasNoRounds) {
 TEST(ChangeReason, TellsSlowerTasksFromASlowNode) {
     EXPECT_EQ(reasonOfCases({"nodes=4,speed=0.5Gf"}), "every task takes 2 times as long.");
     EXPECT_EQ(reasonOfCases({.more = "'scheduler': 'fifo', 'failures': {'slowdowns': [{'node': 'n2', 'at': 0, 'factor': 10}]},"}),
-              "branch_2 on n2 takes 10 s instead of 1 s.");
+              "branch_2 loses 9 s, because n2 is slowed down.");
 }
 
 TEST(ChangeReason, NamesTransfers) {
