@@ -138,7 +138,7 @@ Result<Study> sweep(const Scenario& scenario, const SweepOptions& options) {
         const auto results = sweptResults({&*plan, 1}, options.jobs, call, watched);
         if (!results) return results.error();
         const loom::SweepResult& result = results->front();
-        loom::warnOfNodesInSweep(*plan, result, call.caller());
+        loom::warnOfSweptSettings(*plan, result, call.caller());
         const loom::SweepTableOptions shown{.deadline = *terms};
         const loom::Result<loom::MetricCurves> curves = needsTests ? loom::metricCurves(*plan, result, asked) : loom::Error{};
         if (needsTests && !curves) call.caller().warn(curves.error().message());

@@ -135,6 +135,7 @@ class Pinned:
         with self.assertRaises(clusterloom.Error):
             clusterloom.run(self.folder / "s.json")
         self.assertFalse((self.folder / "has-run").exists())
+        self.assertNotIn("as recorded", self.command("tournament", "t.json", "--verify").stdout)
         self.answer("tournament", "t.json", "--verify", "--allow", "marks.py")
 
     def test_mistakes_are_named_with_their_lines_and_prints_are_no_answers(self):

@@ -366,6 +366,11 @@ Status resolveBilling(Scenario& scenario) {
         return read;
     for (const Message& warning : ofPower) warnOfSheet(scenario, kOfPower, warning);
     if (Status aligned = alignTraces(tariff, scenario.begins()); !aligned) return aligned;
+    if (tariff.tracesEnd && !file.begins && scenario.recordedBegin)
+        warnOfSheet(scenario, tariff.power ? kOfPower : kOfPrices,
+                    Message("the log starts at %1 on its own clock, and the trace is read from that time, in UTC if it has "
+                            "offsets; set 'begins' if the two clocks differ",
+                            {formatWallTime(*scenario.recordedBegin)}));
     // A saved run that is being restored has no graph yet.
     const auto isAfterTraces = [&](double release) { return release >= tariff.tracesEnd; };
     if (tariff.tracesEnd && scenario.graph != nullptr && ranges::any_of(scenario.graph->releases(), isAfterTraces))

@@ -61,7 +61,7 @@ int runAndPrint(const SweepPlan& plan, const SweepOptions& options) {
     if (asksForCurves(options))
         if (const Status written = curves ? writeCurveFiles(options.curves, *curves) : curves.error().in(options.input); !written)
             status = std::max(status, reportError(written.error(), kRunFailed));
-    warnOfNodesInSweep(plan, *result, kCommandLine);
+    warnOfSweptSettings(plan, *result, kCommandLine);
     return status;
 }
 

@@ -142,12 +142,17 @@ ReportSection verdictOnRanks(const Contest& contest) {
         section.line(Text("None keeps the deadline and the budget in any case, so none is best."));
         return section;
     }
-    const double least = std::ranges::min(standings, {}, &Standing::meanRank).meanRank;
+    const Standing best = std::ranges::min(standings, &Standing::isAheadOf);
     Messages leaders;
     for (std::size_t each = 0; each < standings.size(); ++each)
-        if (standings[each].meanRank < least + 1e-9) leaders.push_back(Message::verbatim(contest.contestants()[each]));
-    const Message verdict("%1 %plural{has|have}2 the best mean rank in %3.",
-                          {joinAsList(leaders), leaders.size(), contest.metric().title});
+        if (!best.isAheadOf(standings[each])) leaders.push_back(Message::verbatim(contest.contestants()[each]));
+    const bool isOutranked =
+        ranges::any_of(standings, [&](const Standing& each) { return each.met < best.met && each.meanRank <= best.meanRank; });
+    const Message verdict(
+        isOutranked
+            ? Text("Of those that keep the deadline and the budget most often, %1 %plural{has|have}2 the best mean rank in %3.")
+            : Text("%1 %plural{has|have}2 the best mean rank in %3."),
+        {joinAsList(leaders), leaders.size(), contest.metric().title});
     section.line(verdict);
     section.data["sentence"] = verdict;
     return section;

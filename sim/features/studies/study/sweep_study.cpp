@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "core/base/ranges.h"
+#include "core/features/schedulers/rented/deadline_report.h"
 #include "core/features/schedulers/script_calls.h"
 #include "core/io/text/lines.h"
 #include "core/io/text/shell_text.h"
@@ -174,7 +175,14 @@ void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Calle
                             {shellLine(missing)}));
 }
 
-void warnOfNodesInSweep(const SweepPlan& plan, const SweepResult& result, const Caller& caller) {
+static void warnOfUnusedBudget(const SweepPlan& plan, const SweepRow& row, const Caller& caller) {
+    if (!plan.base->file.plan.contains("budget") && !sweepVaries(plan, "plan.budget")) return;
+    Result<ScenarioFile> file = ScenarioVariation(plan.base->file).with(row.settings);
+    const Result<ScenarioPtr> scenario = file ? resolveScenario(std::move(*file), *plan.base) : file.error();
+    if (const Message unused = scenario ? unusedBudgetWarning(**scenario) : Message(); !unused.empty()) caller.warn(unused);
+}
+
+void warnOfSweptSettings(const SweepPlan& plan, const SweepResult& result, const Caller& caller) {
     const auto isOfWorkload = [](const Axis& axis) {
         return axis.path.starts_with("workload.") && !axis.path.ends_with("instances");
     };
@@ -183,6 +191,7 @@ void warnOfNodesInSweep(const SweepPlan& plan, const SweepResult& result, const 
             fewest.nodes > 0 && most.nodes > fewest.nodes)
             caller.warn(Message("the default cluster follows the workload, so the rows have %1 to %2 nodes; %3 keeps one size",
                                 {fewest.nodes, most.nodes, caller.option("platform")}));
+    if (!result.rows.empty()) warnOfUnusedBudget(plan, result.rows.back(), caller);
     if (result.rows.empty() || sweepVaries(plan, kClusterMttr)) return;
     const auto failed = ranges::find_if(result.rows, [](const SweepRow& row) { return !row.failure.empty(); });
     if (failed == result.rows.end() && !sweepVaries(plan, kClusterMttf)) return;

@@ -40,8 +40,8 @@ void warnOfNarrowNodes(const ScenarioFile& base, const Axis& axis, const Caller&
 void warnOfListedScripts(const SweepPlan& plan, const Caller& caller);
 // Names the options that the scenario's key "plan" amounts to, but for those that are given.
 void warnOfSavedQuestion(const SweepPlan& plan, bool schedulerGiven, const Caller& caller);
-// Warns where the default cluster has followed the workload, and where random failures without repair were asked for by
-// `cluster.mttf`, or a run with them has failed.
-void warnOfNodesInSweep(const SweepPlan& plan, const SweepResult& result, const Caller& caller);
+// Warns where the default cluster has followed the workload, where a budget cannot be applied, and where random failures without
+// repair were asked for by `cluster.mttf`, or a run with them has failed.
+void warnOfSweptSettings(const SweepPlan& plan, const SweepResult& result, const Caller& caller);
 
 }  // namespace loom

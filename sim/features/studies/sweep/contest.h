@@ -34,6 +34,11 @@ struct Standing {
     double meanRank = 1;
     std::size_t best = 0;   // cases in which nobody was better, and it kept the deadline and the budget
     std::size_t met = 0;    // cases in which it kept those
+
+    // Keeping the constraints more often counts before the rank.
+    [[nodiscard]] bool isAheadOf(const Standing& other) const {
+        return met != other.met ? met > other.met : meanRank < other.meanRank - 1e-9;
+    }
 };
 
 // Of contestants a and b: the geometric mean of a / b over the cases minus 1, and half the width of its 95 % interval. Paired, so that

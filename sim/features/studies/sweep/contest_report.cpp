@@ -16,7 +16,7 @@ constexpr std::size_t kMaxHeadToHead = 12;
 // The multiples of the best makespan at which performance profiles are read.
 constexpr double kProfileFactors[] = {1, 1.01, 1.02, 1.05, 1.1, 1.2, 1.5, 2, 3, 5, 10};
 
-// Places in Contest::contestants(). Programs get them as they were given, and people get the best mean rank first.
+// Places in Contest::contestants(). Programs get them as they were given, and people get the best standing first.
 using ContestOrder = std::vector<std::size_t>;
 
 ContestOrder contestantsAsGiven(const Contest& contest) {
@@ -28,7 +28,7 @@ ContestOrder contestantsAsGiven(const Contest& contest) {
 ContestOrder contestantsByRank(const Contest& contest) {
     const std::vector<Standing> standings = contest.standings();
     ContestOrder order = contestantsAsGiven(contest);
-    stableSort(order, [&](std::size_t a, std::size_t b) { return standings[a].meanRank < standings[b].meanRank; });
+    stableSort(order, [&](std::size_t a, std::size_t b) { return standings[a].isAheadOf(standings[b]); });
     return order;
 }
 
@@ -143,7 +143,8 @@ ReportSection contestSection(const Contest& contest) {
     section.line(Text("vs first: the difference to the first row, as a geometric mean over the cases"));
     if (contest.hasConstraints())
         section.line(
-            Text("a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'"));
+            Text("a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'; "
+                 "those that keep them most often come first"));
     if (ranges::any_of(contest.cases(), [](const ContestCase& one) {
             return ranges::any_of(one.values, [](double value) { return value <= 0; });
         }))

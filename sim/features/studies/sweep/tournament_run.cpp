@@ -105,6 +105,13 @@ Tournament withBasicStarts(Tournament tournament, const std::vector<TournamentRe
     return tournament;
 }
 
+Status checkSchedulers(const TournamentQuestion& question) {
+    for (const Spec& scheduler : question.schedulers)
+        if (const auto opened = openScheduler(scheduler, {}, question.workflows.front().ownSchedulers.get()); !opened)
+            return opened.error();
+    return Done{};
+}
+
 }  // namespace
 
 Status prepareTournament(Tournament& tournament, const std::string& version, const Progress& progress,
@@ -119,9 +126,7 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
     if (Status settled = settleQuestion(question); !settled) return settled;
     Result<std::vector<TournamentInput>> inputs = hashInputs(question);
     if (!inputs) return inputs.error();
-    for (const Spec& scheduler : question.schedulers)
-        if (const auto opened = openScheduler(scheduler, {}, question.workflows.front().ownSchedulers.get()); !opened)
-            return opened.error();
+    if (Status opened = checkSchedulers(question); !opened) return opened;
     for (const Spec& scheduler : std::span(question.schedulers).subspan(1))  // the first is that of the scenarios below
         if (warn) std::ranges::for_each(warningsOfScheduler(scheduler, {}), warn);
     bool isMixed = false;
@@ -178,6 +183,7 @@ Status runTournament(Tournament& tournament, unsigned threads, Progress& progres
 
 Result<std::vector<Error>> verifyTournament(const Tournament& tournament, unsigned threads, Progress& progress) {
     if (const Status inputs = checkInputs(tournament); !inputs) return inputs.error();
+    if (const Status opened = checkSchedulers(tournament.question); !opened) return opened.error();
     std::vector<TournamentResult> again(tournament.results.size());
     Status ran = computeRuns(tournament, true, threads, progress,
                              [&](std::size_t run, TournamentResult result) { again[run] = std::move(result); });
