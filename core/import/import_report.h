@@ -47,6 +47,7 @@ struct RecordedReplay {
     std::vector<RecordedPool> pools = {};
     std::set<std::string, std::less<>> wholeFiles = {};  // the tasks that have several tests
     Message listAdvice = {};  // of tests: how their runner takes a list of the tasks, or why it cannot
+    double failedSeconds = 0;  // that the failed attempts ran in all, which are no tasks
 
     // Greedy, in the order of the recorded starts, which the priorities of one run's tasks hold.
     [[nodiscard]] Spec scheduler() const { return runs == 1 ? Spec{"priority-queue", {{"key", "user"}}} : Spec{"fifo", {}}; }
@@ -66,6 +67,7 @@ struct ImportReport {
     std::string path = {};
     std::vector<std::string> filesBeside = {};
     [[nodiscard]] bool isOfOneRun() const { return replay && replay->runs == 1; }
+    [[nodiscard]] bool assumesDependencies() const { return replay && !replay->missingDependencies.empty(); }
     [[nodiscard]] bool empty() const { return read.empty() && assumed.empty() && dropped.empty(); }
 };
 

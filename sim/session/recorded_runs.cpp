@@ -79,6 +79,10 @@ Message ReplayedRecord::misfitSentence() const {
         return Message(
             "The replay of the record takes %1 instead of %2: the report states neither its workers nor their start-up.",
             {formatDuration(replayed(), 3, recorded()), formatDuration(recorded())});
+    if (replayed() < recorded() && replay->scenario->report.replay->failedSeconds > 0)
+        return Message(
+            "The replay of the record takes %1 instead of %2: it leaves out the failed attempts and any time in a queue.",
+            {formatDuration(replayed(), 3, recorded()), formatDuration(recorded())});
     return Message(
         "The replay of the record takes %1 instead of %2: %select{the run did more at once than is replayed|its tasks also "
         "waited "
@@ -144,7 +148,8 @@ bool isBestCase(const Scenario& scenario, double cores) {
     const std::optional<RecordedReplay>& replay = scenario.report.replay;
     if (!replay || replay->runs > 1 || (replay->hasTests && replay->cores == 1) || scenario.file.taskChanges.contention.cores > 0)
         return false;
-    return cores / scenario.requestShare > coresOfRecordedNodes(*replay);
+    // Dependencies that are assumed from the order of the record err on the slow side.
+    return !scenario.report.assumesDependencies() && cores / scenario.requestShare > coresOfRecordedNodes(*replay);
 }
 
 Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> others, const Overrides& overrides,

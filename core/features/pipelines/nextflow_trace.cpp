@@ -67,7 +67,7 @@ public:
                                          "durations count,}1 with the time in the queue"));
         draft_.tellAssumed(loaded_, Text("%1 %plural{task states no cpus and takes as many cores as it|tasks state no cpus and "
                                          "take as many cores as they}1 used"));
-        return replayPipeline(nextflow(), tasks_, draft_, smallerUses());
+        return replayPipeline(nextflow(), tasks_, draft_, smallerUses(), failedSeconds_);
     }
 
 private:
@@ -129,7 +129,11 @@ private:
         if (is("CACHED")) return cached_.add(job.name);
         if (!ranges::any_of(std::array{"COMPLETED", "FAILED", "ABORTED", "NEW", "SUBMITTED", "RUNNING", "-", ""}, is))
             return table_.refuse(status_, Message("%1 is not a Nextflow status", {shown(status)}));
-        if (status_ ? !is("COMPLETED") : !exit.empty() && exit != "0") return failed_.add(job.name);
+        if (status_ ? !is("COMPLETED") : !exit.empty() && exit != "0") {
+            const std::string_view ran = table_.text(realtime_);
+            failedSeconds_ += nextflowSeconds(ran).value_or(std::max(0.0, finiteNumber(ran).value_or(0)) / 1000);
+            return failed_.add(job.name);
+        }
         job.submit = table_.moment(submit_);
         job.start = table_.moment(start_);
         job.finish = table_.moment(complete_);
@@ -180,6 +184,7 @@ private:
     std::vector<PipelineTask> tasks_;
     std::map<std::string, Demand> demands_;  // the most of each process
     CaseTally negative_, failed_, cached_, queued_, loaded_;
+    double failedSeconds_ = 0;
 };
 
 std::optional<SheetRows> headingOfNextflow(std::string_view text) {

@@ -115,12 +115,13 @@ private:
 }  // namespace
 
 Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft,
-                      std::vector<RecordedUse> uses) {
+                      std::vector<RecordedUse> uses, double failedSeconds) {
     if (draft.failed()) return Done{};
     assert(tasks.size() == draft.taskCount());
     Result<std::vector<PipelineFile>> files = readPipelineFiles(tool, draft);
     if (!files) return files.error();
-    ToolRun replay{.resolution = tool.resolution, .readsDependencies = true, .uses = std::move(uses)};
+    ToolRun replay{
+        .resolution = tool.resolution, .readsDependencies = true, .uses = std::move(uses), .failedSeconds = failedSeconds};
     std::map<std::uint32_t, std::uint32_t> numbers;  // runs without a task get none
     std::vector<std::vector<std::uint32_t>> runs;
     std::map<std::string, TaskPool> pools;

@@ -34,6 +34,6 @@ struct PipelineTask {
 
 // Gives the draft the dependencies of `tasks`, which are by task, and has it replay them.
 Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft,
-                      std::vector<RecordedUse> uses = {});
+                      std::vector<RecordedUse> uses = {}, double failedSeconds = 0);
 
 }  // namespace loom

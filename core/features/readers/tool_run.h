@@ -52,10 +52,11 @@ struct ToolRun {
     std::vector<TaskPool> pools = {};
     // All tasks in the order in which the tool prefers them when several are ready. Empty: the order of the recorded starts.
     std::vector<std::uint32_t> preference = {};
-    std::string workersOption = {};  // see RecordedReplay for these four
+    std::string workersOption = {};  // see RecordedReplay for these five
     std::vector<RecordedStep> steps = {};
     std::vector<RecordedUse> uses = {};
     Message listAdvice = {};
+    double failedSeconds = 0;
 };
 
 struct WeightedInterval {

@@ -136,6 +136,7 @@ void WorkloadDraft::replay(const ToolRun& run) {
     replay.steps = run.steps;
     replay.uses = run.uses;
     replay.listAdvice = run.listAdvice;
+    replay.failedSeconds = run.failedSeconds;
     tellUsualAssumption(Message("the run is replayed on %1, and tasks take as long on any number of workers", {replay.platform.text()}));
 
     if (pauses > 0)

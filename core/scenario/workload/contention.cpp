@@ -126,10 +126,19 @@ double correctionOfTimes(const TaskContention& contention, double fixed, double 
     if (contention.runs.empty()) return 1;
     cores = std::clamp<double>(cores, contention.runs.front().cores, contention.runs.back().cores);
     double sum = 0, weights = 0;
+    struct Size {
+        double scale = 0, leastScale = 0, runs = 0;
+    };
+    std::map<std::uint32_t, Size> sizes;
     for (const auto& [size, time, simulated, leastScale] : contention.runs) {
+        sizes[size].scale += std::min(time, simulated) > fixed ? (time - fixed) / (simulated - fixed) : 1;
+        sizes[size].leastScale += leastScale;
+        ++sizes[size].runs;
+    }
+    for (const auto& [size, sums] : sizes) {
         const double distance = portableLog(cores / size), weight = 1 / std::max(1e-12, distance * distance);
-        sum += weight * (std::min(time, simulated) > fixed ? std::max(leastScale, (time - fixed) / (simulated - fixed)) : 1);
-        weights += weight;
+        sum += weight * std::max(sums.scale, sums.leastScale);
+        weights += weight * sums.runs;
     }
     return sum / weights;
 }

@@ -221,6 +221,8 @@ Message enoughWorkersSentence(const RunAnalysis& analysis) {
     if (const std::vector<TaskContention::Record>& runs = analysis.contention().runs;
         !runs.empty() && analysis.enough->workers > analysis.curve.back().workers)
         return Message("The runs tell little about more than %1.", {workersPhrase(analysis.curve.back().workers, analysis.unit)});
+    if (analysis.run->scenario->report.assumesDependencies())
+        return Message("Beyond %1, more hardly help if the assumed dependencies hold.", {size});
     const Message before = timeBeforeTasksSentence(*analysis.run->scenario, analysis.leastTime);
     if (const std::string file = longestTestFile(*analysis.run->scenario); !file.empty())
         return joinSentences({Message("Beyond %1, more hardly help while files stay whole: the best is %2, for %3%hint{; "
@@ -233,7 +235,9 @@ Message enoughWorkersSentence(const RunAnalysis& analysis) {
         return joinSentences(
             {Message("Beyond %1, more hardly help: the best is %2.", {size, analysis.timeText(analysis.leastTime)}), pool});
     if (analysis.limit != Bottleneck::load || analysis.contention().cores > 0)
-        return Message("Beyond %1, more hardly help: the best is %2.", {size, analysis.timeText(analysis.leastTime)});
+        return joinSentences({Message("Beyond %1, more hardly help: the best is %select{|about }3%2.",
+                                      {size, analysis.timeText(analysis.leastTime), analysis.contention().cores > 0}),
+                              analysis.run->scenario->report.replay ? before : Message()});
     if (constexpr double kLeastShareOfChain = 0.85; analysis.chainTime < kLeastShareOfChain * analysis.leastTime)
         return Message("Beyond %1, more hardly help: the best is %2, although the longest chain needs only %3.",
                        {size, analysis.timeText(analysis.leastTime), analysis.timeText(analysis.chainTime)});

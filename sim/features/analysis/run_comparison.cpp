@@ -132,6 +132,15 @@ Message moreTasksSentence(const ReplayedRecord& slower, const ReplayedRecord& fa
          shortStepName(graph.name(most.added)), steps.size() > 1, steps.size() - 1});
 }
 
+Message failedAttemptsSentence(const ReplayedRecord& slower, const ReplayedRecord& faster, double gap) {
+    constexpr double kNotableShare = 0.1;
+    const double own = slower.replay->scenario->report.replay->failedSeconds,
+                 other = faster.replay->scenario->report.replay->failedSeconds;
+    if (own - other <= kNotableShare * gap) return {};
+    return Message("The failed attempts of %1 ran for %2 in all%select{|, against %4}3, and are not replayed.",
+                   {slower.name, formatDuration(own), other > 0, formatDuration(other)});
+}
+
 }  // namespace
 
 Message listOfSteps(std::span<const std::string> steps) {
@@ -150,10 +159,11 @@ RunComparison compareRecords(std::span<const ReplayedRecord> records) {
     RunGap& gap = comparison.gap;
     const double total = comparison.slowerTime - comparison.fasterTime;
     if (std::abs(total - gap.total) > 1e-6 * comparison.slowerTime)
-        gap.parts.push_back({Text("waiting that the replays leave out"), total - gap.total});
+        gap.parts.push_back({Text("time that the replays leave out"), total - gap.total});
     gap.total = total;
     comparison.changes = joinSentences(
-        {smallerPoolSentence(slower, faster), changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total),
+        {failedAttemptsSentence(slower, faster, total), smallerPoolSentence(slower, faster),
+         changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total),
          slowerInnerStepSentence(*slower.replay->scenario->report.replay, *faster.replay->scenario->report.replay, total),
          newStepsSentence(slower, faster), moreTasksSentence(slower, faster)});
     for (const ReplayedRecord* record : {&slower, &faster})
