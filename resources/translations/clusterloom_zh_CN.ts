@@ -14417,8 +14417,8 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>关键路径等待 %1</translation>
     </message>
     <message>
-        <source>the critical path waits %1, and failures and checkpoints add %2</source>
-        <translation>关键路径等待 %1，故障和检查点另占 %2</translation>
+        <source>the critical path waits %1 for cores and data, and failures and checkpoints add %2</source>
+        <translation>关键路径等待核心和数据 %1，故障和检查点另占 %2</translation>
     </message>
 </context>
 <context>

@@ -2032,6 +2032,8 @@
   <translation>它抢占了 %2 个优先级较低的作业，其中有 %1。</translation></message>
 <message><source>%2 waits%select{ for a core| for data|}1</source>
   <translation>%2 等待%select{核心|数据|}1</translation></message>
+<message><source>%5 %plural{loses|lose}6 %2, %select{partly |}4because %1 is %select{slowed down|paused}3</source>
+  <translation>%5 损失了 %2，%select{部分|}4原因是 %1 %select{变慢|暂停}3了</translation></message>
 <message><source>%hint{  &lt;- the answer}</source>
   <translation>%hint{（答案）}</translation></message>
 <message><source>%hint{; see --assume cores}</source>
@@ -3430,8 +3432,8 @@
   <translation>A 有 %1，B 有 %2，C 有 %3。</translation></message>
 <message><source>A hint</source><comment>player</comment>
   <translation>提示</translation></message>
-<message><source>A larger configuration is safer.</source>
-  <translation>选更大的配置更稳妥。</translation></message>
+<message><source>A larger configuration may be safer.</source>
+  <translation>选更大的配置可能更稳妥。</translation></message>
 <message><source>A list scheduler runs these tasks on two equal processors, P1 and P2. An idle processor at once takes the ready task with the greatest bottom level, and P1 chooses first. Communication takes no time.</source>
   <translation>列表调度器在两个相同的处理器 P1 和 P2 上运行这些任务。空闲的处理器立即取走静态级最大的就绪任务，P1 先选。通信不花时间。</translation></message>
 <message><source>A log is written as the terms of its entries. A new leader appends an empty entry of its own term.</source>
@@ -3840,6 +3842,8 @@
   <translation>除操作之外，这次运行还有 %1 个探测请求。探测请求由客户端在故障之后发送，用来查看服务器是否已恢复。</translation></message>
 <message><source>Between sites so far: %1</source>
   <translation>站点之间已传输：%1</translation></message>
+<message><source>Beyond %1, more hardly help if the assumed dependencies hold.</source>
+  <translation>如果假设的依赖成立，超过 %1 后再增加几乎没有帮助。</translation></message>
 <message><source>Beyond %1, more hardly help while files stay whole: the best is %2, for %3%hint{; --assume 'split=*' spreads their tests}.</source>
   <translation>只要不拆分文件，超过 %1 后再增加几乎没有帮助：最快为 %2，取决于 %3%hint{；--assume 'split=*' 可分散其中的测试}。</translation></message>
 <message><source>Beyond %1, more hardly help: the best is %2, although the longest chain needs only %3.</source>
@@ -3848,6 +3852,8 @@
   <translation>超过 %1 后再增加几乎没有帮助：最短为 %2，因为最长的任务链中%3。</translation></message>
 <message><source>Beyond %1, more hardly help: the best is %2.</source>
   <translation>超过 %1 后再增加几乎没有帮助：最短为 %2。</translation></message>
+<message><source>Beyond %1, more hardly help: the best is %select{|about }3%2.</source>
+  <translation>超过 %1 后再增加几乎没有帮助：最短%select{|约}3为 %2。</translation></message>
 <message><source>Beyond %1, no size tried gains over 5 %.</source>
   <translation>超过 %1 后，试过的规模最多再快 5%。</translation></message>
 <message><source>Block</source><comment>chain</comment>
@@ -3994,6 +4000,8 @@
   <translation>内容</translation></message>
 <message><source>Continue with the remaining workers</source>
   <translation>用剩下的工作进程继续</translation></message>
+<message><source>Corrected by the log's record, the simulation gives %1.</source>
+  <translation>按日志的记录校正后，仿真得到 %1。</translation></message>
 <message><source>Corruption %1</source>
   <translation>数据损坏 %1</translation></message>
 <message><source>Cost</source>
@@ -4716,6 +4724,8 @@
   <translation>仅增加第一个层级的实例没有帮助：%1。</translation></message>
 <message><source>More instances would not help%select{|: a service ends only after its last request, and 'duration' says for how long requests arrive}1.</source>
   <translation>增加实例没有帮助%select{|：服务要等最后一个请求之后才结束，而“duration”规定请求持续到达多久}1。</translation></message>
+<message><source>More instances would not help: a request also fails if its work outlasts a timeout, or if it is sent to an instance that has crashed.</source>
+  <translation>增加实例没有帮助：如果请求的处理时间超过超时，或者请求被发往已崩溃的实例，它也会失败。</translation></message>
 <message><source>More instances would not help: even without any waiting, the %1 is %2.</source>
   <translation>增加实例没有帮助：即使完全不等待，%1 也有 %2。</translation></message>
 <message><source>More jobs were drawn than in a plain run, so that the queue settles.</source>
@@ -4726,8 +4736,8 @@
   <translation>没有试过更多的节点，更多的节点可能更快。</translation></message>
 <message><source>More people do not make it fast enough: the slowest answers, and items that were abandoned, set the end. A shorter lease or a smaller batch may help.</source>
   <translation>增加人手也不够快：最慢的回答和被放弃的题目决定了结束时间。缩短租约或减小批量也许有用。</translation></message>
-<message><source>More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.</source>
-  <translation>增加运行次数%hint{（--runs）}可以缩小区间；更大的规模更稳妥。</translation></message>
+<message><source>More runs%hint{ (--runs)} would narrow the interval; a larger configuration may be safer.</source>
+  <translation>增加运行次数%hint{（--runs）}可以缩小区间；更大的规模可能更稳妥。</translation></message>
 <message><source>More than %1 %plural{worker|workers}1 on one node may slow each other, which was not measured.</source>
   <translation>一个节点上超过 %1 个工作者可能会相互拖慢，这一点没有测量过。</translation></message>
 <message><source>More users were not tried, because they would wait for a place in a batch.</source>
@@ -4968,6 +4978,8 @@
   <translation>在所问的规模中，%1 是足够的最小规模。</translation></message>
 <message><source>Of them %1 %plural{is|are}1 model-labelled.</source>
   <translation>其中 %1 道为模型标注。</translation></message>
+<message><source>Of those that keep the deadline and the budget most often, %1 %plural{has|have}2 the best mean rank in %3.</source>
+  <translation>在最常满足截止时间和预算的调度器中，%1 的%3平均排名最好。</translation></message>
 <message><source>Offloading</source>
   <translation>计算卸载</translation></message>
 <message><source>On %1 workers an input takes %2 times as long as on one.</source>
@@ -5834,6 +5846,8 @@
   <translation>%node 上的执行器丢失：它的节点被收走，驱动程序已得到通知。</translation></message>
 <message><source>The executor on %node is removed: the autoscaler gives its node back.</source>
   <translation>%node 上的执行器被移除：自动伸缩器归还了它的节点。</translation></message>
+<message><source>The failed attempts of %1 ran for %2 in all%select{|, against %4}3, and are not replayed.</source>
+  <translation>%1 中失败的尝试共运行了 %2%select{|（另一次为 %4）}3，它们不会被重放。</translation></message>
 <message><source>The fastest configuration %1 gets %2: %3.</source>
   <translation>满足目标（%1）的最快配置，%2：%3。</translation></message>
 <message><source>The fetch failure of %task changes nothing: it is of attempt %1 of its stage, and attempt %2 has been submitted.</source>
@@ -6162,8 +6176,6 @@
   <translation>第 %1 行的网络分区没有提到 %2，因此 %2 仍能与每一侧通信。</translation></message>
 <message><source>The people are too few: there are %1.</source>
   <translation>人太少：只有 %1 人。</translation></message>
-<message><source>The placed pods request %1, without DaemonSets. The plan counts requests, not usage.</source>
-  <translation>已放置的 Pod 共请求 %1，不含 DaemonSet。规划按资源请求计算，而不是实际用量。</translation></message>
 <message><source>The plan corrects each simulation by the %select{recorded runs|further logs}1.</source>
   <translation>规划根据%select{记录的运行|其他日志}1修正每次仿真。</translation></message>
 <message><source>The plan counts with the fitted values.</source>
@@ -6186,6 +6198,8 @@
   <translation>规划的数值在 %1% 的 %2 中成立，而这是其中%select{典型|最差}3的一次。</translation></message>
 <message><source>The plan's times are corrected by that ratio.</source>
   <translation>规划中的时间已按该比例校正。</translation></message>
+<message><source>The pods request %1, without DaemonSets%select{| and the pods that fit on no node}2. The plan counts requests, not usage.</source>
+  <translation>Pod 共请求 %1，不含 DaemonSet%select{| 和任何节点都放不下的 Pod}2。规划按资源请求计算，而不是实际用量。</translation></message>
 <message><source>The pods that operators create for %1 custom %plural{resource|resources}1 are not counted</source>
   <translation>未计入 Operator 为 %1 个自定义资源创建的 Pod</translation></message>
 <message><source>The pool '%1' has only %2 %plural{slot|slots}2 in %3, and allows more in %4.</source>
@@ -6266,6 +6280,8 @@
   <translation>从 %task 起的 reduce 可以开始：%2 个 map 已完成 %1 个。</translation></message>
 <message><source>The replay of the record takes %1 instead of %2: %select{the run did more at once than is replayed|its tasks also waited for something that is not replayed, such as a queue}3.</source>
   <translation>重放该记录用时 %1，而不是 %2：%select{实际运行的并行度高于重放|其任务还等待了未被重放的事物，例如队列}3。</translation></message>
+<message><source>The replay of the record takes %1 instead of %2: it leaves out the failed attempts and any time in a queue.</source>
+  <translation>重放该记录用时 %1，而不是 %2：重放不含失败的尝试和排队时间。</translation></message>
 <message><source>The replay of the record takes %1 instead of %2: the report states neither its workers nor their start-up.</source>
   <translation>记录的重放耗时 %1，而不是 %2：报告既未说明工作节点数，也未说明其启动时间。</translation></message>
 <message><source>The replica on %node computes from %1 to %2. Steps: %3, each with decodes: %4, prefills: %5, prefill tokens: %6.</source>
@@ -6474,6 +6490,8 @@
   <translation>第一个任务开始之前的时间也计算在内：%1。</translation></message>
 <message><source>The time grows by %1 with each MB of the input.</source>
   <translation>输入每增加 1 MB，时间增加 %1。</translation></message>
+<message><source>The time in which no task ran is assumed to stay: %1.</source>
+  <translation>假设没有任务运行的时间保持不变：%1。</translation></message>
 <message><source>The time is %1 × (%2 + (1 − %2) / %3) = %4 s, the speed-up %1 / %4 = %5, and the efficiency %5 / %3 = %6.</source>
   <translation>时间为 %1 × (%2 + (1 − %2) / %3) = %4 s，加速比为 %1 / %4 = %5，效率为 %5 / %3 = %6。</translation></message>
 <message><source>The time to repair has no effect, because no node fails at random.</source>
@@ -6496,6 +6514,8 @@
   <translation>真值是模型标注，所以正确的意思是与该模型一致。</translation></message>
 <message><source>The turnaround time is the completion minus the arrival. The waiting time is that minus the duration.</source>
   <translation>周转时间等于完成时刻减去到达时刻，再减去时长就是等待时间。</translation></message>
+<message><source>The utilisation counts cores, and no step computes on one, so it is 0; state that a step 'computes'.</source>
+  <translation>利用率按核心计算，而没有步骤在核心上计算，所以为 0；请为某个步骤指定“computes”。</translation></message>
 <message><source>The whole job restarts, because %task has failed on %node.</source>
   <translation>%task 在 %node 上失败，整个作业因此重启。</translation></message>
 <message><source>The whole job restarts, because more checkpoints have expired in a row than it tolerates.</source>
@@ -7588,8 +7608,8 @@
   <translation>有一条结果缺少“unique_id”；0.19 版之前的 dbt 会写出这样的文件</translation></message>
 <message><source>a result is 0 or less, so the percentages are of results that are raised until the least is a hundredth of their range</source>
   <translation>有结果不大于 0，因此百分比按平移后的结果计算，平移后最小值等于极差的百分之一</translation></message>
-<message><source>a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'</source>
-  <translation>超出截止时间或预算的结果排在所有满足它们的结果之后，在与最优的比较中也不算改善</translation></message>
+<message><source>a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'; those that keep them most often come first</source>
+  <translation>超出截止时间或预算的结果排在所有满足它们的结果之后，在与最优的比较中也不算改善；最常满足它们的排在最前</translation></message>
 <message><source>a rising rate can be read only from a result that has 'start_times'</source>
   <translation>只有带“start_times”的结果才能读出逐渐上升的请求速率</translation></message>
 <message><source>a root task goes to the same worker as its neighbour</source>
@@ -9856,8 +9876,8 @@
   <translation>最终损失</translation></message>
 <message><source>find</source><comment>protocol</comment>
   <translation>查找</translation></message>
-<message><source>finds the cheapest nodes, unless there is a budget</source>
-  <translation>在没有预算时只寻找最便宜的节点</translation></message>
+<message><source>finds the cheapest nodes, so nothing else can be minimised unless there is a budget</source>
+  <translation>寻找最便宜的节点，因此没有预算时不能最小化其他指标</translation></message>
 <message><source>fingerprint</source>
   <translation>指纹</translation></message>
 <message><source>fingers</source><comment>protocol</comment>
@@ -15194,6 +15214,8 @@
   <translation>故障日志：%1</translation></message>
 <message><source>the log of the real run ends early</source>
   <translation>实际运行的日志提前结束了</translation></message>
+<message><source>the log starts at %1 on its own clock, and the trace is read from that time, in UTC if it has offsets; set 'begins' if the two clocks differ</source>
+  <translation>日志按其自身的时钟从 %1 开始，曲线也从该时刻读起，带时区偏移的曲线按 UTC 计；如果两个时钟不同，请设置“begins”</translation></message>
 <message><source>the log stops before the application ended; its last event counts as the end</source>
   <translation>日志在应用结束之前中断；以最后一个事件为结束</translation></message>
 <message><source>the log uses more than the cluster's %1 cores for %2, at least %3 at %4</source>
@@ -15374,8 +15396,10 @@
   <translation>这个报价有运行成本却没有价格</translation></message>
 <message><source>the offer has neither a price nor a rent</source>
   <translation>这个报价既没有价格也没有租金</translation></message>
-<message><source>the offers are not compared; that needs a steady load without a deadline, an autoscaler or --vary</source>
-  <translation>未比较报价；这需要持续负载，且没有截止时间、自动伸缩或 --vary</translation></message>
+<message><source>the offers are not compared; that needs a steady load without a deadline, an autoscaler, --vary or --minimise</source>
+  <translation>未比较报价；这需要持续负载，且没有截止时间、自动伸缩、--vary 或 --minimise</translation></message>
+<message><source>the offers are ranked by their cost, so the number of nodes is not minimised</source>
+  <translation>报价按成本排序，因此没有最小化节点数</translation></message>
 <message><source>the operator '%1' is limited by its stated parallelism of %2, where %3%select{| for all operators}4 would do</source>
   <translation>算子 '%1' 受限于给定的并行度 %2，%select{|所有算子都}4改为 %3 即可</translation></message>
 <message><source>the operator '%1' is the bottleneck</source>
@@ -16558,6 +16582,8 @@
   <translation>重启耗时</translation></message>
 <message><source>time that the network alone needs</source>
   <translation>仅网络所需的时间</translation></message>
+<message><source>time that the replays leave out</source>
+  <translation>重放未包含的时间</translation></message>
 <message><source>time that workers were paused</source>
   <translation>工作进程暂停的时间</translation></message>
 <message><source>time to catch up</source>
@@ -17026,8 +17052,6 @@
   <translation>等待数据耗时 %1</translation></message>
 <message><source>waiting of a rank for late ones</source>
   <translation>每个进程等待迟到者的时间</translation></message>
-<message><source>waiting that the replays leave out</source>
-  <translation>重放未包含的等待</translation></message>
 <message><source>waits</source>
   <translation>等待时间</translation></message>
 <message><source>waits + iterations × (execution + network + classical step)</source>

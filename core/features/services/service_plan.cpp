@@ -196,7 +196,11 @@ RequestLatencies ServicePlan::latencies(const SystemTotals& totals, std::string_
 }
 std::vector<ExpectedFigure> ServicePlan::laws() const { return serviceLaws(*this); }
 std::optional<double> ServicePlan::withoutWaiting(std::string_view metric) const {
-    return metric == "p99Latency" ? expected("p99LatencyAlone") : std::nullopt;
+    const std::optional<double> alone = metric == "p99Latency" ? expected("p99LatencyAlone") : std::nullopt;
+    // Percentiles count only the requests that were answered, so a timeout near the work shortens them.
+    for (std::size_t tier = 0; alone && tier < job->tiers.size(); ++tier)
+        if (const double timeout = policyOf(tier).timeout; timeout > 0 && timeout < 2 * *alone) return std::nullopt;
+    return alone;
 }
 std::unique_ptr<RuleFold> ServicePlan::rules() const { return serviceRules(*this); }
 std::shared_ptr<RecordSink> ServicePlan::tally() const { return serviceTally(*this); }

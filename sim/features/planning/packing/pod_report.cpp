@@ -304,8 +304,10 @@ private:
     }
 
     [[nodiscard]] Messages assumptions() const {
-        Messages notes{Message("The placed pods request %1, without DaemonSets. The plan counts requests, not usage.",
-                               {cpuAndMemoryText(snapshot_.requested)})};
+        Messages notes{
+            Message("The pods request %1, without DaemonSets%select{| and the pods that fit on no node}2. The plan counts "
+                    "requests, not usage.",
+                    {cpuAndMemoryText(snapshot_.requested), snapshot_.unfit > 0})};
         for (const Message& change : changesOfDemand()) notes.push_back(change);
         if (snapshot_.pending > 0)
             notes.push_back(Message("%1 %plural{pod has no node yet, and counts|pods have no node yet, and count}1 as demand.",

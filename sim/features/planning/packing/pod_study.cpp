@@ -196,6 +196,8 @@ Result<PodStudy> answerPods(const PlanRequest& request, PodQuestion question, Po
     if (varies && key != nullptr) return failureAt(key, "chooses the nodes itself, so nothing else can be varied");
     if (varies && hasOffers)
         study.warnings.push_back(Message("prices: the offers are not compared, because something else is varied"));
+    if (!varies && hasOffers && study.keys.contains("minimise") && study.keys["minimise"].ends_with("nodes"))
+        study.warnings.push_back(Message("the offers are ranked by their cost, so the number of nodes is not minimised"));
     if (varies || (key == nullptr && !hasOffers)) return packCells(question, input, *today, study, progress);
     if (const Status bought = studyPodPurchase(std::move(question), input, file, progress, study); !bought) return bought.error();
     return study;

@@ -59,6 +59,14 @@ void findSteadyState(PlanOutcome& outcome, const PointRuns& pointRuns, const Pla
     outcome.isSteadyState = isConstant && isCorrected && outcome.runs > 1 && isErlangQueue(*question.subject->scenario);
 }
 
+// The time that is paid for, over the length of a simulated run. A log under a goal on its end is paid until the predicted end.
+double billedShareOf(const PlanQuestion& question, const PlanPoint& point, double nodes, double length) {
+    const auto end = ranges::find_if(question.goals, [](const PlanGoal& goal) { return goal.measure.isEnd(); });
+    if (end == question.goals.end()) return observedShareOf(*question.subject, point, length);
+    if (end->measure.error.recordedNodes == 0 || !(length > 0) || !std::isfinite(length)) return 1;
+    return predictionAt(*question.subject, point, nodes, end->measure.error, length).value / length;
+}
+
 }  // namespace
 
 std::size_t PlanOutcome::weakestGoal() const {
@@ -84,7 +92,7 @@ double PlanRunner::valueOf(const PlanPoint& point, const PointRuns& runs, std::s
     const double value = cache_->value(sample, measure, *question_);
     if (std::isnan(value)) return value;
     if (measure.name == kPlanCost)
-        return value * observedShareOf(subject, point, sample.makespan) *
+        return value * billedShareOf(*question_, point, runs.nodes, sample.makespan) *
                subject.errorOfEnd.correction(sample.makespan, runs.nodes);
     return predictionAt(subject, point, runs.nodes, measure.error, value).value;
 }
@@ -132,7 +140,7 @@ PlanOutcome PlanRunner::summary(const RunRequest& request) const {
     outcome.comparedCost = question.countsMonths() ? meanOfFinite(valuesOf(question.costMeasure())) : outcome.cost;
     outcome.length = meanOfFinite(valuesOf(end));
     outcome.length *= question.subject->errorOfEnd.correction(outcome.length, pointRuns.nodes);
-    outcome.length *= observedShareOf(*question.subject, request.point, outcome.length);
+    outcome.length *= billedShareOf(question, request.point, pointRuns.nodes, outcome.length);
     if (question.objective) outcome.objective = meanOfFinite(valuesOf(*question.objective));
     for (const PlanMeasure& measure : question.observed)
         outcome.observed.push_back(observedIn(valuesOf(measure), question.share));

@@ -56,7 +56,7 @@ Message obstacleToPurchase(const PlanKeys& keys, const PlanQuestion& question) {
     if (statesKey(keys, "vary") || !question.variesOnlyNodes())
         return Message("chooses the nodes itself, so nothing else can be varied");
     if (question.objective && !question.objective->isCost() && !hasBudget)
-        return Message("finds the cheapest nodes, unless there is a budget");
+        return Message("finds the cheapest nodes, so nothing else can be minimised unless there is a budget");
     return {};
 }
 

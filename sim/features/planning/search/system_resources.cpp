@@ -24,7 +24,8 @@ Result<PlanQuestion> withEnoughResources(PlanQuestion question, bool withMargin,
     if (own.empty()) return question;
     // Only these goals gain from ample nodes.
     PlanQuestion trial = question;
-    ranges::erase_if(trial.goals, [](const PlanGoal& goal) { return !goal.measure.name.starts_with("system."); });
+    ranges::erase_if(trial.goals,
+                     [](const PlanGoal& goal) { return !goal.measure.name.starts_with("system.") && !goal.isDeadline(); });
     if (trial.goals.empty()) return question;
     if (demand != 1) trial.settings = trial.pointWith(settingsOfDemand(subject, demand));
     PlanRunner runner(trial, cache, progress);

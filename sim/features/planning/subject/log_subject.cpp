@@ -7,6 +7,7 @@
 #include "core/base/draw_count.h"
 #include "core/base/ranges.h"
 #include "core/base/units.h"
+#include "core/results/faults/outages.h"
 #include "core/scenario/cluster/node_kinds.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/features/planning/subject/bounds.h"
@@ -60,6 +61,19 @@ Result<RunPtr> replayOfSubject(const PlanSubject& plain, Progress& progress) {
     return hasRecordedWaits(**past) ? simulatePast(*past, progress, false) : RunPtr();
 }
 
+double meanCrashedNodes(const PlanSubject& subject) {
+    if (subject.file->failures.crashes.empty()) return 0;
+    Scenario crashing = *subject.scenario;
+    crashing.file.failures = {};
+    crashing.file.failures.domains = subject.file->failures.domains;
+    crashing.file.failures.crashes = subject.file->failures.crashes;
+    const Time end = Time::fromSeconds(subject.makespan);
+    double down = 0;
+    for (const Outage& outage : outagesOf(crashing, end).outages)
+        down += static_cast<double>(outage.nodes.size()) * (std::min(outage.end, end) - std::min(outage.begin, end)).seconds();
+    return down / subject.makespan;
+}
+
 void correctByRecord(PlanSubject& subject, const Run& replay, bool fits, const WaitSplit* causes) {
     LogRecord record = recordOfReplay(replay, causes != nullptr ? &causes->lasting : nullptr);
     const double demand = std::get<FileReference>(subject.file->workload).assume.demand.total();
@@ -69,6 +83,7 @@ void correctByRecord(PlanSubject& subject, const Run& replay, bool fits, const W
     record.misfit = std::max(record.misfit,
                              1 - static_cast<double>(replay.scenario->graph->taskCount()) / static_cast<double>(subject.tasks));
     record.mayShorten = fits;
+    record.lostNodes = meanCrashedNodes(subject);
     double recorded = 0, planned = 0;
     for (const PastJob& job : record.jobs) {
         recorded += static_cast<double>(job.cores) * replay.scenario->graph->work(job.task);
@@ -216,7 +231,7 @@ ModelError errorOfLog(const PlanSubject& subject, const std::string& statistic, 
 
 Prediction predictionAt(const PlanSubject& subject, const PlanPoint& point, double nodes, const ModelError& error,
                         double simulated) {
-    if (error.recordedNodes > 0) nodes = nodesOfTodaysSize(subject, point, nodes);
+    if (error.recordedNodes > 0) nodes = nodesOfTodaysSize(subject, point, nodes) - subject.record->lostNodes;
     const auto addsNodes = [](const Setting& each) {
         return each.path == kClusterNodes || (each.path == kClusterAdd && !each.value.ends_with(kAllOfToday)) ||
                each.path == "platform.nodes";

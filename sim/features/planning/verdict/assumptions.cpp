@@ -208,6 +208,14 @@ PlanOutcome withFewestNodes(const PlanOutcome& ample, std::uint32_t tooFew, std:
     return least && least->enough ? *least : ample;
 }
 
+// The most nodes that have missed a goal other than the cost.
+std::uint32_t largestTooSmall(const PlanResult& result) {
+    std::uint32_t most = 0;
+    for (const PlanOutcome& cell : result.outcomes)
+        if (cell.runs > 0 && !missesOnlyCost(result.question, cell)) most = std::max(most, cell.nodes);
+    return most;
+}
+
 // The changes that would each lift one cause of missing the goals. That of the rules comes first.
 std::vector<LiftedCause> remediesOf(const PlanResult& result) {
     const PlanQuestion& question = result.question;
@@ -280,8 +288,12 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
     };
     for (const LiftedCause& each : remedies) {
         PlanLimit alone = tried({each});
+        // A trial with misses of its own may have been only luckier than the many runs of the search.
+        if (alone.lifted.enough && alone.lifted.met < alone.lifted.runs && alone.lifted.interval.low <= nearest.share()) continue;
         if (alone.lifted.enough && each.kind == LimitKind::nodes && !subject.isMixed)
-            alone.lifted = withFewestNodes(alone.lifted, nearest.nodes, runs, runner);
+            alone.lifted = withFewestNodes(
+                alone.lifted, question.variesOnlyNodes() ? std::max(nearest.nodes, largestTooSmall(result)) : nearest.nodes, runs,
+                runner);
         if (alone.lifted.enough) return alone;
         if (each.kind == LimitKind::nodes && missesOnlyCost(question, alone.lifted)) return {LimitKind::budget};
         // Faster nodes would get round a limit and a shortage of nodes alike, and so hide both.

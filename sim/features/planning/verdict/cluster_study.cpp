@@ -232,8 +232,8 @@ private:
         if (!question) return errorOfQuestion(question.error(), request_);
         if (!learns && !question->purchase && !instanceTypesOf(*shared->scenario).empty() &&
             !(question->choosesKinds() && shared->isJobQueue))
-            host_.warn(
-                Message("the offers are not compared; that needs a steady load without a deadline, an autoscaler or --vary"));
+            host_.warn(Message(
+                "the offers are not compared; that needs a steady load without a deadline, an autoscaler, --vary or --minimise"));
         if (!learns && question->purchase && question->purchase->growth.share > 0 && request_.purchase.contains("growth"))
             if (std::string growth(trim(plainTyped(request_.purchase.at("growth")))); takePeriod(growth) == 0)
                 host_.warn(Message("--growth names no period, so it is taken to be that of a year"));

@@ -32,6 +32,7 @@ constexpr Text kNeverRepaired("Failed nodes are never repaired, so the load must
 constexpr Text kKeepsFirstNodes("Smaller sizes keep the first nodes of the platform's list, so list the fastest first.");
 constexpr Text kRecordedUtilisation(
     "The log records a utilisation of %1 where its replay gives %2, and the plan does not correct that.");
+constexpr Text kIdleCores("The utilisation counts cores, and no step computes on one, so it is 0; state that a step 'computes'.");
 constexpr Text kFewerNotTried("Fewer nodes were not tried.");
 constexpr Text kNoNodesRemoved(
     "This cluster has nodes of several kinds, so none were taken away%hint{; --vary nodes=… tries that}.");
@@ -149,8 +150,8 @@ void addNotesOnSearch(const PlanResult& result, Messages& notes) {
     const PlanOutcome& answer = result.answer();
     if (result.settled && answer.enough && !answer.isProven(question.share))
         notes.push_back(answer.runs == question.maxRuns && answer.runs < kMaxRunsOfCell && question.share < 1
-                            ? Message("More runs%hint{ (--runs)} would narrow the interval; a larger configuration is safer.")
-                            : Message("A larger configuration is safer."));
+                            ? Message("More runs%hint{ (--runs)} would narrow the interval; a larger configuration may be safer.")
+                            : Message("A larger configuration may be safer."));
     if (const Axis* size = question.sizeAxis();
         size != nullptr && answer.enough && !result.rival && (!question.growsSizes || result.isCutShort)) {
         const auto axis = static_cast<std::size_t>(size - question.axes.data());
@@ -186,6 +187,8 @@ Messages notesOnAnswer(const PlanResult& result) {
     if (Message ties = tiesSentence(result); !ties.empty()) notes.push_back(std::move(ties));
     if (keepsSlowerNodes(result)) notes.emplace_back(kKeepsFirstNodes);
     if (Message recorded = recordedUtilisationSentence(question); !recorded.empty()) notes.push_back(std::move(recorded));
+    for (std::size_t i = 0; i < question.goals.size() && countsInstances(subject); ++i)
+        if (question.goals[i].measure.name == "utilisation" && answer.goals[i].judged == 0) notes.emplace_back(kIdleCores);
     if (isChainOfOneSeed(result))
         notes.push_back(
             Message("The limit of %1 is that of the scenario's seed. Other seeds draw other tasks, and some end sooner.",
@@ -235,7 +238,7 @@ Messages notesOnAnswer(const PlanResult& result) {
 bool mayChangeDecision(const Message& note, const PlanResult& result) {
     return note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) || note.is(kNeverRepaired) ||
            note.is(kKeepsFirstNodes) || note.is(kNoNodesRemoved) || note.is(kInstancesNotSought) ||
-           note.is(kRecordedUtilisation) || (note.is(kFewerNotTried) && result.isCutShort);
+           note.is(kRecordedUtilisation) || note.is(kIdleCores) || (note.is(kFewerNotTried) && result.isCutShort);
 }
 
 }  // namespace loom

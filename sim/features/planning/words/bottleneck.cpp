@@ -86,7 +86,8 @@ Message chainSentence(const PlanQuestion& question) {
     if (const Message pool = poolSentence(scenario); !pool.empty()) return joinSentences({pool, before});
     return joinSentences({Message("The limit is the longest chain of tasks, %1 from the start, %2%select{|: only shorter tasks "
                                   "or faster cores help}3.",
-                                  {formatDuration(chain), mainSteps(stepsOfLongestChain(*scenario.graph)), before.empty()}),
+                                  {formatDuration(chain), mainSteps(stepsOfLongestChain(*scenario.graph)),
+                                   before.empty() && !scenario.report.assumesDependencies()}),
                           before});
 }
 
@@ -95,7 +96,10 @@ Message chainSentence(const PlanQuestion& question) {
 Message timeBeforeTasksSentence(const Scenario& scenario, double total) {
     constexpr double kNotableShare = 0.1;
     if (!(timeBeforeTasks(scenario) > kNotableShare * total)) return {};
-    return Message("The time before the first task counts, too: %1.", {partsBeforeTasks(scenario)});
+    return Message(timeBeforeTasks(scenario) > 2 * scenario.file.taskChanges.setup && scenario.report.replay
+                       ? Text("The time in which no task ran is assumed to stay: %1.")
+                       : Text("The time before the first task counts, too: %1."),
+                   {partsBeforeTasks(scenario)});
 }
 
 Message overloadClause(const PlanOutcome& cell) {
@@ -224,11 +228,15 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
         for (const PlanGoal& goal : question.goals)
             if (goal.measure.name == workload.name + ".end" && goal.wantsLess() && goal.limit <= workload.submit)
                 return Message("The workload '%1' is only submitted after %2.", {workload.name, formatDuration(workload.submit)});
+    if (countsInstances(*question.subject) && question.goals[result.answer().weakestGoal()].measure.name == "system.errorRate")
+        return Message(
+            "More instances would not help: a request also fails if its work outlasts a timeout, or if it is sent to an instance "
+            "that has crashed.");
     if (countsInstances(*question.subject))
         return Message(
             "More instances would not help%select{|: a service ends only after its last request, and 'duration' says for how "
             "long requests arrive}1.",
-            {question.limitsEnd()});
+            {question.limitsEnd() && question.subject->isSteadyLoad});
     return Message(
         "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone "
         "or together%select{|; another scheduler may help}1.",

@@ -317,10 +317,7 @@ private:
                             percentPhrase(question_.share), safe});
         if (summary_.record && point.size == summary_.record->size && point.value.value == summary_.record->value.value)
             return Message("The log records %1.", {summary_.valueText(point.value)});
-        if (!boundSentence(question_, cell, goal_).empty())
-            return Message("Expect %1 or more.", {summary_.valueText(point.value)});
-        return Message(isBestCase(question_, cell) ? Text("That gives at best %1.") : Text("The simulation gives %1."),
-                       {summary_.valueText(point.value)});
+        return singleRunSentence(question_, cell, goal_, summary_.valueText(point.value));
     }
 
     [[nodiscard]] Message whyShortSentence(const std::optional<PlanLimit>& limit) const {

@@ -78,6 +78,13 @@ bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {
                       cell.nodes * quantityAt(cell.point, kClusterCores, Dimension::number, subject.cluster.cores));
 }
 
+Message singleRunSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal, const std::string& figure) {
+    if (cell.goals[goal].judged != cell.goals[goal].simulated && question.goals[goal].measure.error.recordedNodes > 0)
+        return Message("Corrected by the log's record, the simulation gives %1.", {figure});
+    if (!boundSentence(question, cell, goal).empty()) return Message("Expect %1 or more.", {figure});
+    return Message(isBestCase(question, cell) ? Text("That gives at best %1.") : Text("The simulation gives %1."), {figure});
+}
+
 Message changedLogSentence(const PlanQuestion& question) {
     const ScenarioFile& file = *question.subject->file;
     const auto* log = std::get_if<FileReference>(&file.workload);

@@ -22,6 +22,8 @@ Message nearMissPhrase(const PlanQuestion& question, const PlanOutcome& cell);
 Messages runBesidePlan(const PlanResult& result, const PlanOutcome& cell, std::size_t goal, bool isWorst);
 // The configuration is larger than the one recorded run, so its time is a best case.
 bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell);
+// Says where the figure of a configuration without randomness comes from.
+Message singleRunSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal, const std::string& figure);
 // What the record of a run leaves open about the configuration's time; may be empty.
 Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell);
 // What a log records, if the scenario states faster jobs or another demand, so that no figure of the plan is that. Else empty.

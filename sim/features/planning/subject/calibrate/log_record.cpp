@@ -10,6 +10,7 @@
 #include <numeric>
 #include <optional>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/results/measures/task_statistic.h"
 #include "core/scenario/managed_nodes.h"
@@ -43,6 +44,32 @@ JobLikeness likenessOf(const PastJob& job, const TaskGraph& graph, std::size_t l
     return key;
 }
 
+// The metrics that follow from when the jobs end.
+enum class EndMetric : std::uint8_t { makespan, missedDeadlines, meanTardiness, maxTardiness };
+
+std::optional<EndMetric> endMetricOf(std::string_view name) {
+    constexpr std::array<std::string_view, 4> kNames{"makespan", "missedDeadlines", "meanTardiness", "maxTardiness"};
+    const auto* found = ranges::find(kNames, name);
+    return found == kNames.end() ? std::nullopt : std::optional(static_cast<EndMetric>(found - kNames.begin()));
+}
+
+// `times` has the wait and the response time of each of the jobs in that run.
+double valueOfEnds(EndMetric metric, std::span<const PastJob> jobs, PastTimes PastJob::*run, std::span<const JobTime> times) {
+    assert(jobs.size() == times.size());
+    double end = 0, withDeadline = 0, missed = 0, sum = 0, most = 0;
+    for (std::size_t i = 0; i < jobs.size(); ++i) {
+        end = std::max(end, (jobs[i].*run).ready + times[i].response);
+        if (jobs[i].deadline == 0) continue;
+        const double late = std::max(0.0, times[i].response - jobs[i].deadline);
+        ++withDeadline;
+        missed += late > 1e-6 || (run == &PastJob::simulated && jobs[i].isKilled) ? 1 : 0;
+        sum += late;
+        most = std::max(most, late);
+    }
+    const double count = std::max(1.0, withDeadline);
+    return std::array{end, missed / count, sum / count, most}.at(static_cast<std::size_t>(metric));
+}
+
 }  // namespace
 
 double misfitOf(std::span<const PastJob> jobs) {
@@ -57,7 +84,8 @@ double misfitOf(std::span<const PastJob> jobs) {
 ModelError LogRecord::errorOf(const std::string& statistic, const std::vector<bool>& ofTask) const {
     constexpr double kWidest = 2;  // resources/manual/accuracy.md has how often the range held
     const std::optional<TaskStatistic> parsed = parseTaskStatistic(statistic);
-    if (!parsed) return {};
+    const std::optional<EndMetric> ofEnds = ofTask.empty() ? endMetricOf(statistic) : std::nullopt;
+    if (!parsed && !ofEnds) return {};
     std::vector<PastJob> chosen;
     std::vector<std::size_t> places;
     for (std::size_t i = 0; i < jobs.size(); ++i)
@@ -66,14 +94,15 @@ ModelError LogRecord::errorOf(const std::string& statistic, const std::vector<bo
         std::vector<JobTime> times;
         times.reserve(places.size());
         for (const std::size_t i : places) times.push_back({waitOf(i), waitOf(i) + (jobs[i].*run).run()});
-        return statisticOf(times, *parsed).value_or(0);
+        return parsed ? statisticOf(times, *parsed).value_or(0) : valueOfEnds(*ofEnds, jobs, run, times);
     };
     for (std::size_t i = 0; i < places.size() && !ofTask.empty(); ++i) chosen.push_back(jobs[places[i]]);
     ModelError error{.factor = 1 + (kWidest - 1) * std::max(misfit, misfitOf(chosen)),
                      .recorded = of(&PastJob::recorded, [&](std::size_t i) { return jobs[i].recorded.wait(); }),
                      .replayed = of(&PastJob::simulated, [&](std::size_t i) { return jobs[i].simulated.wait(); }),
                      .least = of(&PastJob::simulated, [](std::size_t) { return 0.0; }),
-                     .recordedNodes = nodes};
+                     .recordedNodes = nodes,
+                     .most = ofEnds == EndMetric::missedDeadlines ? 1 : HUGE_VAL};
     using Floors = ModelError::Floors;
     for (const auto floor : {&Floors::ofLimits, &Floors::ofKnown, &Floors::ofAll, &Floors::besideLimits})
         error.floors.*floor = of(&PastJob::simulated, [&](std::size_t i) { return floors.empty() ? 0 : floors[i].*floor; });

@@ -24,11 +24,12 @@ struct LogRecord {
     bool isCeiling = true;      // false if it is for more demand, another speed or failures
     double unobserved = 0;      // s of the plan's runs before startOfWindow()
     double speedup = 1;         // the recorded work over the planned one
+    double lostNodes = 0;       // that the stated crashes keep down, on average over a run
     // By job, its waits on a cluster with room for all; empty if they are not known.
     std::vector<ModelError::Floors> floors = {};
 
-    // The model's error for a metric of waits, response times or slowdowns; unknown for any other metric. It is taken over
-    // the tasks that are marked, or over all if `ofTask` is empty.
+    // The model's error for a metric of waits, response times, slowdowns, deadlines or the end; unknown for any other metric.
+    // It is taken over the tasks that are marked, or over all if `ofTask` is empty.
     [[nodiscard]] ModelError errorOf(const std::string& statistic, const std::vector<bool>& ofTask = {}) const;
 };
 

@@ -75,7 +75,7 @@ Prediction ModelError::predict(double simulated, double nodes) const {
     // Some of the unexplained waiting may be for other jobs or for nodes that are down. That widens the range, but is not
     // promised.
     const double hopeful = predictedAbove(floors.ofKnown, *this, simulated, nodes), sure = std::min(least, hopeful);
-    const double value = predictedAbove(floors.ofAll, *this, simulated, nodes);
+    const double value = std::min(most, predictedAbove(floors.ofAll, *this, simulated, nodes));
     // Ratios are of the waiting plus a share of the record, because a percentile near 0 is erratic.
     constexpr double kShareOfRecord = 0.02;
     const double offset = kShareOfRecord * std::max(recorded - sure, 1e-3) - sure;
@@ -86,8 +86,8 @@ Prediction ModelError::predict(double simulated, double nodes) const {
     const double spread = std::pow(factor, std::min(kMostPower, kPerDoubling * (std::sqrt(ofSize) + std::sqrt(ofWaiting))));
     // A limit hides the waiting for nodes that follows once it is raised, so a close replay says little about that.
     const double hidden = simulated < std::min(floors.ofLimits, replayed) ? std::min(recorded, 2 * value) : 0;
-    return {value, std::max(sure, std::min({hopeful, (value + offset) / spread - offset})),
-            std::max({hopeful, hidden, (value + offset) * spread - offset})};
+    return {value, std::min(most, std::max(sure, std::min({hopeful, (value + offset) / spread - offset}))),
+            std::min(most, std::max({hopeful, hidden, (value + offset) * spread - offset}))};
 }
 
 ModelError errorOfRecords(const Scenario& scenario, const ReplayedRecord& record, double coresOfNode) {
@@ -105,13 +105,14 @@ ModelError errorOfRecords(const Scenario& scenario, const ReplayedRecord& record
     ModelError error{.factor = kErrorAtRecordedSize, .roomyNodes = contention.most / cores, .growth = kErrorPerDoubling};
     for (const auto& [size, time, simulated, leastScale] : contention.runs) {
         // The times of a size are scaled to the mean of its runs; see correctionOfTimes().
-        double sum = 0, count = 0;
+        double sum = 0, least = 0, count = 0;
         for (const TaskContention::Record& same : contention.runs) {
-            sum +=
-                same.cores != size ? 0 : std::max(same.time > 0 ? same.time : same.simulated, same.leastScale * same.simulated);
-            count += same.cores == size ? 1 : 0;
+            if (same.cores != size) continue;
+            sum += same.time > 0 ? same.time : same.simulated;
+            least += same.leastScale * same.simulated;
+            ++count;
         }
-        error.ratios.push_back({size / cores, 1, time, sum / count});
+        error.ratios.push_back({size / cores, 1, time, std::max(sum, least) / count});
     }
     return error;
 }

@@ -1,6 +1,7 @@
 // From a simulated value of a metric to the range in which the real one is expected.
 #pragma once
 
+#include <cmath>
 #include <vector>
 
 namespace loom {
@@ -28,6 +29,7 @@ struct ModelError {
     double least = 0;  // the part without an error: its value if no job waited, or the stated set-up
     std::vector<RecordedRatio> ratios = {};
     double recordedNodes = 0;  // of the log's cluster
+    double most = HUGE_VAL;    // that the metric can be: 1 for a share
     // The metric on a cluster with room for every job.
     struct Floors {
         double ofLimits = 0;      // with the limits alone, as a simulation has it

@@ -46,7 +46,7 @@ std::vector<PastJob> recordedJobs(const Scenario& scenario) {
         for (const TaskId before : graph.predecessors(task))
             if (log.timed(before.index())) times.ready = std::max(times.ready, beginning + log.finish[before.index()]);
         times.ready = std::min(times.ready, times.start);
-        jobs.push_back({task, jobCores(graph, task), times, {}, false});
+        jobs.push_back({task, jobCores(graph, task), times, {}, false, false, graph.deadline(task)});
     }
     stableSort(jobs, {}, [](const PastJob& job) { return job.recorded.ready; });
     return jobs;
@@ -59,6 +59,7 @@ void takeSimulatedTimes(const Run& run, std::span<PastJob> jobs) {
         const CommittedSpan& span = spans[job.task.index()];
         job.cores = jobCores(graph, job.task);
         job.finished = !span.finish.isNever();
+        job.isKilled = span.cutShort;
         const double start = job.finished ? span.start.seconds() : std::max(run.trace->end().seconds(), job.recorded.finish);
         double ready = graph.release(job.task);
         for (const TaskId before : graph.predecessors(job.task)) ready = std::max(ready, spans[before.index()].finish.seconds());

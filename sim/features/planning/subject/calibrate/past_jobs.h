@@ -19,6 +19,8 @@ struct PastJob {
     std::uint64_t cores = 1;  // in slots, capped at the size of the scenario's cluster
     PastTimes recorded, simulated;
     bool finished = false;  // in the simulation; else it counts as begun when that ended
+    bool isKilled = false;  // in the simulation, at its time limit
+    double deadline = 0;    // s after its release; 0: none
 };
 
 // What the simulation's clock shows at time 0 of the log.
