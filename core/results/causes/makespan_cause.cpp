@@ -9,7 +9,6 @@
 #include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/model/graph/job_cores.h"
-#include "core/model/platform/slow_links.h"
 #include "core/results/causes/schedule_facts.h"
 #include "core/scenario/workload/greedy_schedule.h"
 
@@ -21,11 +20,7 @@ using Kind = GapCause::Kind;
 using causes::NodeHistory;
 using causes::ScheduleFacts;
 using causes::Stretch;
-
-struct Suspect {
-    double seconds = 0;
-    GapCause cause{};
-};
+using causes::Suspect;
 
 class MakespanCauses {
 public:
@@ -35,14 +30,14 @@ public:
     [[nodiscard]] GapCause find() const {
         constexpr double kLeastShare = 1.0 / 3;
         if (!(gap() > 0) || worse_.path.empty()) return {};
-        if (GapCause slowed = causeInSlowdown(worse_, better_, gap() / 2); slowed.kind != Kind::none) return slowed;
-        const Suspect main =
-            std::ranges::max(std::array{failures(), idleNode(), longerTasks(false), slowLink(), newDependency(), moreTasks()}, {},
-                             &Suspect::seconds);
+        if (2 * (worse_.slowdown.seconds - better_.slowdown.seconds) >= gap()) return causeInSlowdown(worse_);
+        const Suspect main = std::ranges::max(
+            std::array{failures(), idleNode(), longerTasks(false), suspectInLinks(worse_, better_), newDependency(), moreTasks()},
+            {}, &Suspect::seconds);
         // Where the runs nearly tie, something else has made up for a cause that is far larger than their gap.
         if (200 * gap() < worse_.run.totals.lastCommit.seconds() && kLeastShare * main.seconds > gap()) return {};
-        if (main.seconds >= kLeastShare * gap()) return main.cause;
-        if (const Suspect last = longerTasks(true); last.seconds >= kLeastShare * gap()) return last.cause;
+        if (main.seconds >= kLeastShare * gap()) return unmasked(main.cause);
+        if (const Suspect last = longerTasks(true); last.seconds >= kLeastShare * gap()) return unmasked(last.cause);
         for (const GapCause& cause : {causeInCores(worse_, better_), unusedNode(), causeInOrder(worse_, better_)})
             if (cause.kind != Kind::none) return cause;
         return main.seconds > 0 ? main.cause : GapCause();
@@ -56,6 +51,14 @@ private:
     [[nodiscard]] double excessOf(TaskId task) const {
         const ScheduledTask* other = otherRunOf(task);
         return other != nullptr ? worse_.secondsOf(task) - (other->finish - other->start).seconds() : 0;
+    }
+
+    // A task may take longer mostly because of a pause or a slow-down, which another task has met in the better run.
+    [[nodiscard]] GapCause unmasked(const GapCause& cause) const {
+        const bool isSlowed = (cause.kind == Kind::slowNode || cause.kind == Kind::longerTasks) &&
+                              cause.task == worse_.slowdown.task && 2 * worse_.slowdown.ofWorst >= excessOf(cause.task) &&
+                              !better_.slowdown.tasks.contains(worse_.counterpart(cause.task));
+        return isSlowed ? causeInSlowdown(worse_) : cause;
     }
 
     // The s that the chain's tasks within the stretch lose, as they do not run on this node.
@@ -198,7 +201,10 @@ private:
                 if (const double seconds = std::min(moved, overlapOf(worse_.queued, idle)); seconds > longest)
                     std::tie(longest, found) = std::pair(seconds, std::pair(node, idle));
         }
-        return found ? causeInIdleness(found->first, found->second) : GapCause();
+        if (!found) return {};
+        const auto& [node, idle] = *found;
+        if (2 * overlapOf(worse_.queued, idle) >= idle.seconds()) return causeInIdleness(node, idle);
+        return causeInShares(worse_, better_, last, node, idle);
     }
 
     [[nodiscard]] GapCause causeInIdleness(NodeId node, const Stretch& idle) const {
@@ -297,8 +303,8 @@ private:
                 own.start,
                 own.finish,
                 worst};
-        const bool isElsewhere =
-            isOtherNode && !hasOtherSize && worse_.graph.work(worst) == better_.graph.work(worse_.counterpart(worst));
+        const bool isElsewhere = isOtherNode && !otherRunOf(worst)->isKilled && !hasOtherSize &&
+                                 worse_.graph.work(worst) == better_.graph.work(worse_.counterpart(worst));
         return {isElsewhere ? Kind::slowNode : Kind::longerTasks,
                 Message(isElsewhere && tasks.size() == 1 ? Text("%1 runs on the slower node %3, taking %4")
                         : isElsewhere                    ? Text("%1 take %4 on %select{slower nodes|the slower %3}5")
@@ -309,60 +315,6 @@ private:
                 own.start,
                 own.finish,
                 worst};
-    }
-
-    // The slowest link on the way of the input that takes longest; none() if no input moves.
-    [[nodiscard]] LinkId bottleneckOf(const ChainStep& step) const {
-        const Platform& platform = worse_.platform;
-        LinkId slowest;
-        double longest = 0;
-        for (const DataId data : worse_.graph.inputs(step.task)) {
-            const TaskId producer = worse_.graph.producer(data);
-            const NodeId from = producer.valid() ? worse_.tasks[producer.index()].node : platform.storage();
-            std::vector<LinkId> route;
-            if (!from.valid() || from == step.node || !platform.route(from, step.node, route)) continue;
-            for (const LinkId link : route)
-                if (const double seconds =
-                        platform.link(link).latency + worse_.graph.dataBytes(data) / platform.link(link).bandwidth;
-                    seconds > longest)
-                    std::tie(slowest, longest) = std::pair(link, seconds);
-        }
-        return slowest;
-    }
-
-    [[nodiscard]] Suspect slowLink() const {
-        const double excess = (worse_.split[PathPart::moving] - better_.split[PathPart::moving]).seconds();
-        if (!(excess > 0)) return {};
-        const Platform& platform = worse_.platform;
-        // A wait that also delays the end of the better run, or for which a node idles there too, is no difference.
-        std::map<TaskId, Time> shared;
-        for (const ChainStep& step : better_.chain) shared[step.task] += step.moving;
-        const auto longerBy = [&](const ChainStep& step) {
-            const auto onChain = shared.find(worse_.counterpart(step.task));
-            const ScheduledTask* other = otherRunOf(step.task);
-            Time there = onChain != shared.end() ? onChain->second : Time::zero();
-            if (onChain == shared.end() && other != nullptr && other->start == other->fetchEnd)
-                there =
-                    Time::fromSeconds(overlapOf(better_.nodes[other->node.index()].idle, {other->fetchBegin, other->fetchEnd}));
-            return step.moving - std::min(step.moving, there);
-        };
-        const ChainStep& longest = *std::ranges::max_element(worse_.chain, {}, longerBy);
-        const LinkId link = bottleneckOf(longest);
-        if (!link.valid() || longerBy(longest) == Time::zero()) return {};
-        const bool isSlow = platform.link(link).bandwidth <= slowBandwidthOf(platform);
-        std::size_t count = 0;
-        Time moving, longer;
-        for (const ChainStep& step : worse_.chain) {
-            longer = longer + longerBy(step);
-            if (longerBy(step).seconds() > 1e-3 * step.moving.seconds() && (!isSlow || bottleneckOf(step) == link))
-                std::tie(count, moving) = std::pair(count + 1, moving + step.moving);
-        }
-        return {count > 0 ? std::min(excess, longer.seconds()) : 0,
-                {Kind::slowLink,
-                 Message("%1 %plural{waits %3|wait %3 in all}2 for data over %select{%5 links|the slow link %6}4",
-                         {worse_.tasksPhrase(longest.task, count), count, formatDuration(moving.seconds()), isSlow,
-                          formatQuantity(platform.link(link).bandwidth, Dimension::bandwidth), platform.link(link).name}),
-                 longest.node, longest.moved - longest.moving, longest.moved, longest.task}};
     }
 
     [[nodiscard]] Suspect newDependency() const {

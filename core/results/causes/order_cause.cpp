@@ -1,4 +1,4 @@
-// The task of the critical path whose late start makes a run end later than another.
+// The order and the places of tasks that make a run end later than another.
 #include <algorithm>
 
 #include "core/base/ranges.h"
@@ -35,13 +35,29 @@ GapCause lateGroupOf(const ScheduleFacts& worse, const ScheduleFacts& better, Ta
 
 }  // namespace
 
+GapCause causeInShares(const ScheduleFacts& worse, const ScheduleFacts& better, NodeId busy, NodeId idle,
+                       const Stretch& stretch) {
+    const auto workOf = [&](NodeId node) {
+        const NodeId other = worse.counterpart(node);
+        return insteadOf(worse.nodes[node.index()].busy, other.valid() ? better.nodes[other.index()].busy : 0);
+    };
+    return {GapCause::Kind::idleNode,
+            Message("%1 computes for %2, and %3 for %4",
+                    {worse.platform.node(busy).name, workOf(busy), worse.platform.node(idle).name, workOf(idle)}),
+            idle, stretch.begin, stretch.end};
+}
+
 GapCause causeInOrder(const ScheduleFacts& worse, const ScheduleFacts& better) {
     TaskId task;
     // The s of a delay that no later task of the path makes up for.
     double longest = 0, lasting = (worse.run.totals.lastCommit - better.run.totals.lastCommit).seconds();
     for (auto step = worse.path.rbegin(); step != worse.path.rend(); ++step) {
         const ScheduledTask* other = worse.runIn(better, step->task);
-        if (other == nullptr || other->start >= step->begin || worse.repeated.contains(step->task)) continue;
+        if (other == nullptr || other->start >= step->begin) continue;
+        // A repeated task counts with its last attempt, and only if the better run repeats it too.
+        if (worse.repeated.contains(step->task) &&
+            (!better.repeated.contains(worse.counterpart(step->task)) || step->end != worse.tasks[step->task.index()].finish))
+            continue;
         const double more = std::min(lasting, worse.waitOf(step->task) - better.waitOf(worse.counterpart(step->task)));
         if (more > longest) std::tie(task, longest) = std::pair(step->task, more);
         lasting = std::min(lasting, (worse.tasks[step->task.index()].ready - other->ready).seconds());

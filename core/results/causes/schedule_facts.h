@@ -64,12 +64,23 @@ struct ScheduleFacts : RunFacts {
     double lostWork = 0, capacity = 0;  // core-seconds, and flop/s
 };
 
+// A possible cause, with the s of the gap that it explains.
+struct Suspect {
+    double seconds = 0;
+    GapCause cause{};
+};
+
+// In link_cause.cpp.
+Suspect suspectInLinks(const ScheduleFacts& worse, const ScheduleFacts& better);
+
 // In order_cause.cpp. Its kind is none unless a task of the critical path waits longer.
 GapCause causeInOrder(const ScheduleFacts& worse, const ScheduleFacts& better);
+// The node `busy` has work that the better run gives to `idle`, which is marked in that stretch.
+GapCause causeInShares(const ScheduleFacts& worse, const ScheduleFacts& better, NodeId busy, NodeId idle, const Stretch& stretch);
 
 // In slowdown_cause.cpp. Sets `slowdown`, and takes the pauses out of the chain's transfers.
 void takeSlowdowns(ScheduleFacts& facts);
-// Its kind is none unless the pauses and slow-downs of nodes explain at least so many seconds.
-GapCause causeInSlowdown(const ScheduleFacts& worse, const ScheduleFacts& better, double seconds);
+// The run must have lost time to one.
+GapCause causeInSlowdown(const ScheduleFacts& worse);
 
 }  // namespace loom::causes

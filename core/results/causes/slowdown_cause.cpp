@@ -1,6 +1,7 @@
-// Whether a run ends later than another because a node on its critical chain was paused or slowed down. That time is also part of
-// the tasks' run times and transfers, so it must be looked for before those are blamed.
+// Whether a run ends later than another because a node on its critical chain was paused or slowed down. That time is
+// also part of the tasks' run times and transfers, so it must be looked for before those are blamed.
 #include <algorithm>
+#include <cassert>
 #include <tuple>
 #include <vector>
 
@@ -68,9 +69,9 @@ void takeSlowdowns(ScheduleFacts& facts) {
     }
 }
 
-GapCause causeInSlowdown(const ScheduleFacts& worse, const ScheduleFacts& better, double seconds) {
+GapCause causeInSlowdown(const ScheduleFacts& worse) {
     const SlowdownLoss& own = worse.slowdown;
-    if (!own.node.valid() || own.seconds - better.slowdown.seconds < seconds) return {};
+    assert(own.node.valid());
     return {own.isPause ? GapCause::Kind::downNode : GapCause::Kind::slowNode,
             Message("%5 %plural{loses|lose}6 %2, %select{partly |}4because %1 is %select{slowed down|paused}3",
                     {worse.platform.node(own.node).name, formatDuration(own.seconds), own.isPause, own.isOfOneNode,

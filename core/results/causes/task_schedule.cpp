@@ -32,6 +32,7 @@ std::vector<ScheduledTask> taskScheduleOf(const Run& run) {
         ScheduledTask& task = tasks[index];
         Time ready = Time::fromSeconds(graph.release(id));
         task.isLate = graph.deadline(id) > 0 && (span.cutShort || span.finish > ready + Time::fromSeconds(graph.deadline(id)));
+        task.isKilled = span.cutShort;
         if (!task.node.valid()) continue;
         for (const TaskId before : graph.predecessors(id)) ready = std::max(ready, spans[before.index()].finish);
         // Inputs that arrived before a pause came for other tasks, so only the last transfers in a row count.

@@ -14,8 +14,9 @@ struct ScheduledTask {
     Time ready;                 // it was released, and its predecessors had ended
     Time fetchBegin, fetchEnd;  // its inputs were on their way
     Time start, finish;
-    NodeId node;          // none() if the task never committed
-    bool isLate = false;  // it missed its deadline
+    NodeId node;            // none() if the task never committed
+    bool isLate = false;    // it missed its deadline
+    bool isKilled = false;  // at its time limit
 };
 
 // By task. The run must have kept the records of attempts.
