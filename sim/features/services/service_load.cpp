@@ -45,6 +45,7 @@ std::optional<ServiceLoad::Sending> ServiceLoad::nextOf(std::uint32_t user, Time
 
 double ServiceLoad::secondsOf(const ServiceStep& step, std::uint64_t row, std::uint64_t branch) const {
     constexpr std::uint64_t kMaxSteps = 16'384;
+    if (step.drawsSamples) return step.samples[streamOfRequest(seed_, row, 1 + step.number).below(step.samples.size())];
     if (!step.samples.empty()) return step.samples[row];
     return std::min(step.longest,
                     step.scale * step.shape.draw(streamOfRequest(seed_, row, 1 + step.number + branch * kMaxSteps)));

@@ -143,9 +143,9 @@ void takeLoggedRequests(RequestLog log, ServiceJob& job, ServiceStep& step, Mess
     if (!ranges::all_of(log.requests, [](const LoggedRequest& each) { return each.hasFailed; }))
         ranges::erase_if(log.requests, [](const LoggedRequest& each) { return each.hasFailed; });
     const std::span<const LoggedRequest> quiet = quietestPeriod(log.requests);
-    RandomStream draws(0, Purpose::workload, 0);  // a log is the same under every seed
-    for (std::size_t i = 0; i < times.size(); ++i)
-        times[i] = quiet[quiet.size() == times.size() ? i : draws.below(quiet.size())].seconds;
+    step.drawsSamples = quiet.size() != times.size();
+    times.resize(quiet.size());
+    std::ranges::transform(quiet, times.begin(), &LoggedRequest::seconds);
     step.setSamples(std::move(times));
     warnings.push_back(
         Message("logged times include queueing, so the work is taken from the quietest period, with %1 requests of %2 on "

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <map>
 
+#include "core/base/hash.h"
 #include "core/base/portable.h"
 #include "core/base/ranges.h"
 #include "core/base/typed_text.h"
@@ -95,7 +96,7 @@ private:
         if (log_.requests.empty()) log_.hasTimes = seconds.has_value();
         if (log_.hasTimes && !seconds) return false;
         log_.hasExactArrivals = log_.hasExactArrivals && end;
-        if (!end) end = *second + spread_.uniform();
+        if (!end) end = *second + static_cast<double>(mix64(++spread_) >> 11) * 0x1p-53;
         const std::size_t instance =
             upstream.empty() ? kNoUpstream : upstreams_.emplace(upstream, upstreams_.size()).first->second;
         // $status follows the request. nginx logs 499 when the client has given up.
@@ -117,7 +118,8 @@ private:
 
     RequestLog log_;
     LogClock clock_;
-    RandomStream spread_{0, Purpose::workload, 1};  // places a request within its second, alike under every seed
+    // Its hash places a request within its second. Draws of a RandomStream would make a plan take the log for a random one.
+    std::uint64_t spread_ = 0;
     std::map<std::string_view, std::size_t> upstreams_;
     std::vector<std::string_view> words_;
 };

@@ -143,7 +143,9 @@ Result<SystemJob> buildService(const std::string& /*name*/, const Params& params
         assumed.push_back(Message("assumed: %1 requests arrive a second; 'rate' changes that", {formatNumber(kUsualRate)}));
     }
     if (params.has("spike")) {
-        if (!job.rate && !job.requests.empty()) return failure("a spike beside a file needs the 'rate' before and after it");
+        if (!job.rate && !job.requests.empty())
+            return failure(
+                "a spike needs the 'rate' before and after it, and a file that has no arrivals of its own, such as a summary");
         if (!job.duration)
             assumed.push_back(
                 Message("assumed: the spike lasts %1, which is a quarter of 'duration'", {formatDuration(kUsualDuration / 4)}));

@@ -45,6 +45,7 @@ struct ServiceStep {
     UnitDistribution shape{"exponential", 1};
     std::uint32_t number = 0;       // counts the steps of all tiers
     std::vector<double> samples{};  // by row of the table of requests; empty: the times are drawn
+    bool drawsSamples = false;      // the samples belong to no rows, and each request draws one of them
 
     // These set the mean, the variation and the shape: from what is stated, or from the samples unless there are none.
     Status settleTime();
