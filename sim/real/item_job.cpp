@@ -31,11 +31,12 @@ constexpr double kLeastSample = 10;
 // The regression estimator of a mean (Cochran, Sampling Techniques, chapter 7): the sample gives a line of time over size, and
 // the sizes of all inputs are known. The slope is 0 unless it is significant.
 struct TimeOverSize {
-    double slope = 0;     // s/B
-    double mean = 0;      // s, of all inputs
-    double error = 0;     // half of its 95 % interval, over the mean
-    double variance = 0;  // s², of all inputs
-    double longest = 0;   // s
+    double slope = 0;          // s/B
+    double mean = 0;           // s, of all inputs
+    double error = 0;          // half of its 95 % interval, over the mean
+    double errorOfOthers = 0;  // the same for further inputs, if the sample has all that there are
+    double variance = 0;       // s², of all inputs
+    double longest = 0;        // s
 };
 
 double covarianceOf(const std::vector<double>& a, const std::vector<double>& b) {
@@ -59,6 +60,7 @@ TimeOverSize fitTimes(const std::vector<double>& allSizes, const std::vector<dou
     for (std::size_t i = 0; i < times.size(); ++i) residuals[i] = times[i] - fit.slope * sizes[i];
     const double ofSlope = fit.slope > 0 ? (1 + shift * shift / ofSizes) * (count - 1) / (count - 2) : 1;
     fit.error = times.size() == allSizes.size() ? 0 : count < 2 ? 1 : halfWidth95(residuals) * std::sqrt(ofSlope) / fit.mean;
+    if (times.size() == allSizes.size()) fit.errorOfOthers = count < 2 ? 1 : halfWidth95(times) / fit.mean;
     // A sample that is too small for a slope holds the largest input, and the time may be in proportion to the size.
     if (count < kLeastSample && fit.slope == 0 && mean(allSizes) > 0) fit.error = std::max(fit.error, -shift / mean(allSizes));
     fit.variance = fit.slope * fit.slope * covarianceOf(allSizes, allSizes) + covarianceOf(residuals, residuals);
@@ -131,15 +133,17 @@ Messages warningsOn(const ItemSample& sample, const TimeOverSize& fit, bool isBu
     if (count < all && (fit.error > kWantedError || count < std::max(kLeastSample, 3.0 * sample.workers))) {
         const double needed = std::min(
             all, std::max({3 * kLeastSample, 4.0 * sample.workers, std::ceil(count * std::pow(fit.error / kWantedError, 2))}));
-        warnings.push_back(Message(
-            "The sample of %1 is too small to be sure of the mean within 10 %. Take about %2 inputs%hint{, with --sample %2}.",
-            {sample.together.size(), formatNumber(needed, 15)}));
+        warnings.push_back(
+            Message("The sample of %1 is too small to %select{show rare slow inputs, which the range leaves out|be sure of the "
+                    "mean within 10 %}3. Take about %2 inputs%hint{, with --sample %2}.",
+                    {sample.together.size(), formatNumber(needed, 15), fit.error > kWantedError}));
     }
     const double longestRun = std::ranges::max(sample.together, {}, &ItemRun::elapsed).elapsed;
     if (constexpr double kNotableShare = 0.1; longestRun - fit.longest > kNotableShare * std::max(fit.longest, 1.0))
         warnings.push_back(
             Message("One of the first inputs took %1, but far less when it ran again, so that counts as the program's "
-                    "start. If a cache made it faster, the prediction is too low.",
+                    "start, which the prediction leaves out%hint{; a plan adds it with --setup}. If a cache made it faster, the "
+                    "prediction is too low.",
                     {formatDuration(longestRun)}));
     if (isBusy)
         warnings.push_back(Message("The computer was busy: other programs took %1 of its cores, so the times may be too long.",
@@ -204,13 +208,15 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
                               {"longest", formatNumber(std::max(1.0, fit.longest / fit.mean), 4)},
                               {"memory", peak},
                               {"max-partitions", "2000"}}};
-    job.file.of<MeasuredModel>() = {.computer = measuringComputer(sample.workers),
-                                    .work = time,
-                                    .items = static_cast<std::uint32_t>(sample.together.size()),
-                                    .error = std::round(1000 * std::hypot(fit.error, noise)) / 1000,
-                                    .isBusy = isBusy,
-                                    .longest = std::ceil(1e4 * longestRun) / 1e4,
-                                    .failed = static_cast<std::uint32_t>(ranges::count(sample.together, true, &ItemRun::failed))};
+    job.file.of<MeasuredModel>() = {
+        .computer = measuringComputer(sample.workers),
+        .work = time,
+        .items = static_cast<std::uint32_t>(sample.together.size()),
+        .error = std::round(1000 * std::hypot(fit.error, noise)) / 1000,
+        .isBusy = isBusy,
+        .longest = std::ceil(1e4 * longestRun) / 1e4,
+        .failed = static_cast<std::uint32_t>(ranges::count(sample.together, true, &ItemRun::failed)),
+        .errorOfOthers = fit.errorOfOthers > 0 ? std::round(1000 * std::hypot(fit.errorOfOthers, noise)) / 1000 : 0};
     // The workers of one computer slow each other, and further computers are taken not to.
     const double share = slowdown.factor ? (1 - 1 / *slowdown.factor) / (1 - 1.0 / sample.workers) : 0;
     if (share >= 0.001)
@@ -260,7 +266,7 @@ Result<ItemPrediction> predictItems(const ScenarioFile& file, std::uint32_t work
     constexpr int kOrders = 10;
     ScenarioFile here = onThisComputer(file, workers);
     ItemPrediction found{.workers = workers, .low = HUGE_VAL};
-    const double factor = 1 + (hasMeasuredTimes(file) ? file.of<MeasuredModel>().error : 0);
+    const double factor = 1 + (hasMeasuredTimes(file) ? errorOfMeanTime(file) : 0);
     RunControl control;
     for (int order = 0; order < kOrders; ++order, ++here.seed) {
         const Result<ScenarioPtr> scenario = resolveScenario(here);

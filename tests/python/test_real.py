@@ -36,10 +36,23 @@ class Real(unittest.TestCase):
             inputs = [bytes(size) for size in range(40)]
             scenario, report = clusterloom.measure(convert, inputs, workers=2, sample=10, run_all=True)
             callers = log.read_text().split()
-        self.assertEqual((len(callers), len(set(callers) - {str(os.getpid())})), (10 + 10 + 40, 2))
+        self.assertEqual((len(callers), len(set(callers) - {str(os.getpid())})), (10 + 10 + 40, 2 + 2))
         self.assertEqual((report["items"], report["failed"]), (40, 1))
         self.assertTrue(any("ValueError: too long" in str(each.message) for each in heard))
         self.assertAlmostEqual(clusterloom.run(scenario).makespan, report["predicted"])
+
+    def test_an_input_that_ends_its_process_fails_alone(self) -> None:
+        with warnings.catch_warnings(record=True) as heard:
+            warnings.simplefilter("always")
+            _, report = clusterloom.measure(lambda item: item == 7 and os._exit(3), range(20), workers=2, run_all=True)
+        self.assertEqual((report["items"], report["failed"]), (20, 1))
+        self.assertTrue(any("7: the function ended its process" in str(each.message) for each in heard))
+
+    def test_a_function_that_only_yields_is_refused(self) -> None:
+        def lazy(item):
+            yield item
+        with self.assertRaisesRegex(clusterloom.Error, "its body has not run"):
+            clusterloom.measure(lazy, range(4), workers=2)
 
     def test_a_command_is_measured(self) -> None:
         with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings():

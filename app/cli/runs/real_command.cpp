@@ -127,7 +127,10 @@ int runAllInputs(const RealOptions& options, ItemJob job, std::optional<Confirme
     if (!report->run->complete())
         return reportError(failure("stopped after %1 of the inputs", {report->results.runs.size()}), kRunFailed);
     if (const std::size_t failed = report->results.unreadable.size(); failed > 0)
-        job.findings.insert(job.findings.begin(), Message("The command failed for %1 of them.", {failed}));
+        job.findings.insert(
+            job.findings.begin(),
+            Message("The command failed for %1 of them. A saved run, a report or a trace counts these as finished tasks.",
+                    {failed}));
     for (const Message& note : report->results.notes)
         if (ranges::count(job.findings, note) == 0) job.findings.push_back(note);
     return printOutcome(options, {std::move(job), report->results, report->measuredMakespan});

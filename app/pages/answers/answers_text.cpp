@@ -45,7 +45,7 @@ QString failedRequestsSentence(const Run& simulated, const Run* real) {
 }
 
 QString errorOfSample(const ScenarioFile& file) {
-    const double error = hasMeasuredTimes(file) ? file.of<MeasuredModel>().error : 0;
+    const double error = hasMeasuredTimes(file) ? errorOfMeanTime(file) : 0;
     return error > 0 ? AnswersText::tr("The sample's mean time may be off by %1 %.").arg(toQString(formatNumber(100 * error, 2)))
                      : QString();
 }

@@ -1,6 +1,7 @@
 """Times a command or a function on a sample of its inputs. The command line turns the times into a scenario."""
 from __future__ import annotations
 
+import inspect
 import json
 import math
 import multiprocessing
@@ -54,7 +55,9 @@ def _serve(function: Callable[[Any], object], inputs: Sequence[Any], pipe: Conne
     while True:
         item, before, error = pipe.recv(), _processor_seconds(), ""
         try:
-            function(inputs[item])
+            result = function(inputs[item])
+            if inspect.iscoroutine(result) or inspect.isgenerator(result) or inspect.isasyncgen(result):
+                raise TypeError("the function yields or awaits, so its body has not run; call it from a plain function")
         except (Exception, SystemExit):
             error = traceback.format_exc().strip().splitlines()[-1]
         peak = max(resource.getrusage(who).ru_maxrss for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
@@ -62,24 +65,57 @@ def _serve(function: Callable[[Any], object], inputs: Sequence[Any], pipe: Conne
                    "failed": bool(error), "error": error})
 
 
-def _run_pass(pipes: Sequence[Connection], items: Sequence[int], inputs: Sequence[Any]) -> list[dict[str, Any]]:
-    """The runs of `items`, in their order. A free worker takes the next one."""
-    waiting, free = list(reversed(items)), list(pipes)
-    running: dict[Any, tuple[int, float]] = {}
-    runs = {}
-    while waiting or running:
-        while waiting and free:
-            running[free[-1]] = waiting[-1], time.perf_counter()
-            free.pop().send(waiting.pop())
-        ready = wait(list(running))
-        for pipe in [each for each in pipes if each in ready]:
-            item, begin = running.pop(pipe)
-            try:
-                runs[item] = {**pipe.recv(), "item": item, "elapsed": time.perf_counter() - begin}
-            except EOFError:
-                raise Error("", "", f"the function ended its process on the input {inputs[item]!r:.200}") from None
-            free.append(pipe)
-    return [runs[item] for item in items]
+class _Workers:
+    """Forked processes: threads would wait for the interpreter's lock, and a fork needs nothing to be pickled."""
+
+    def __init__(self, function: Callable[[Any], object], inputs: Sequence[Any], count: int) -> None:
+        self.arguments, self.count = (function, inputs), count
+        self.processes: dict[Connection, Any] = {}
+
+    def __enter__(self) -> _Workers:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        for pipe in list(self.processes):
+            self.end(pipe)
+
+    def start(self) -> Connection:
+        context = multiprocessing.get_context("fork")
+        ours, theirs = context.Pipe()
+        process = context.Process(target=_serve, args=(*self.arguments, theirs))
+        process.start()
+        self.processes[ours] = process
+        theirs.close()
+        return ours
+
+    def end(self, pipe: Connection) -> None:
+        process = self.processes.pop(pipe)
+        process.kill()
+        process.join()
+
+    def run(self, items: Sequence[int], alone: bool = False) -> list[dict[str, Any]]:
+        """The runs of `items`, in their order. A free worker takes the next one, and one that dies is replaced."""
+        while len(self.processes) < self.count:
+            self.start()
+        waiting, free = list(reversed(items)), list(self.processes)[:1 if alone else None]
+        running: dict[Any, tuple[int, float]] = {}
+        runs = {}
+        while waiting or running:
+            while waiting and free:
+                running[free[-1]] = waiting[-1], time.perf_counter()
+                free.pop().send(waiting.pop())
+            ready = wait(list(running))
+            for pipe in [each for each in self.processes if each in ready]:
+                item, begin = running.pop(pipe)
+                try:
+                    result = pipe.recv()
+                except EOFError:
+                    result = {"processor": 0, "memory": 0, "failed": True, "error": "the function ended its process"}
+                    self.end(pipe)
+                    pipe = self.start()
+                runs[item] = {**result, "item": item, "elapsed": time.perf_counter() - begin}
+                free.append(pipe)
+        return [runs[item] for item in items]
 
 
 def _size_of(item: object) -> int:
@@ -108,7 +144,6 @@ def _report_failures(runs: list[dict[str, Any]], inputs: Sequence[Any]) -> int:
 
 def _time_function(function: Callable[[Any], object], inputs: Sequence[Any], workers: int, sample: int, seed: int,
                    run_all: bool) -> dict[str, Any]:
-    """Workers are forked processes: threads would wait for the interpreter's lock, and a fork needs nothing to be pickled."""
     sizes = [_size_of(each) for each in inputs]
     chosen = _sample_of(sizes, sample or max(_USUAL_SAMPLE, 4 * workers), seed)
     again = chosen[::math.ceil(len(chosen) / _USUAL_SAMPLE)] if min(workers, len(chosen)) > 1 else []
@@ -118,31 +153,22 @@ def _time_function(function: Callable[[Any], object], inputs: Sequence[Any], wor
         warn(f"{len(chosen)} inputs cannot keep {workers} workers busy, so all figures are for {len(chosen)}")
     print(f"The function really runs: once for each of {len(chosen)} of the {len(inputs)} inputs,",
           f"and again for {len(again)} of these{', and then once for every input' * run_all}.", file=sys.stderr)
-    context, pipes, processes = multiprocessing.get_context("fork"), [], []
     begin, others = time.perf_counter(), _seconds_of_others()
-    try:
-        for _ in range(times["workers"]):
-            ours, theirs = context.Pipe()
-            processes.append(context.Process(target=_serve, args=(function, inputs, theirs)))
-            processes[-1].start()
-            theirs.close()
-            pipes.append(ours)
-        times["together"] = _run_pass(pipes, chosen, inputs)
+    with _Workers(function, inputs, times["workers"]) as pool:
+        times["together"] = pool.run(chosen)
         times["failed"] = _report_failures(times["together"], inputs)
-        times["alone"] = _run_pass(pipes[:1], again, inputs)
+        times["alone"] = pool.run(again, alone=True)
         # The workers have not ended, so their time still counts as that of others.
         if (elapsed := time.perf_counter() - begin) > 0.5:
             own = sum(run["processor"] for run in times["together"] + times["alone"])
             times["otherCores"] = (_seconds_of_others() - others - own) / elapsed
-        if run_all:
+    if run_all:
+        # New workers load again what the function keeps between its calls, as those of the real job will.
+        with _Workers(function, inputs, times["workers"]) as pool:
             order, begin = random.Random(seed).sample(range(len(inputs)), len(inputs)), time.perf_counter()
-            runs = _run_pass(pipes, order, inputs)
+            runs = pool.run(order)
             times["real"] = time.perf_counter() - begin
-            times["failed"] = _report_failures(runs, inputs)
-    finally:
-        for process in processes:
-            process.kill()
-            process.join()
+        times["failed"] = _report_failures(runs, inputs)
     return times
 
 

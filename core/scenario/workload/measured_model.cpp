@@ -32,6 +32,9 @@ void describeMeasuredModel(Fields& f, MeasuredModel& measured) {
             inner.key("error", "their true mean time lies within a factor of 1 + error, with 95 % confidence")
                 .since(kWithContention)
                 .quantity(own.error, Dimension::number, 0, 1e6);
+            inner.key("errorOfOthers", "that error for further inputs like them, if the sample was all that there are")
+                .since(kWithContention)
+                .quantity(own.errorOfOthers, Dimension::number, 0, 1e6);
             inner.key("longest", "the time of the longest of these inputs").since(kWithContention).seconds(own.longest, 0, 1e9);
             inner.key("failed", "how many of them failed").since(kWithContention).whole(own.failed, 0, UINT32_MAX);
             inner.key("busy", "other programs kept the computer busy meanwhile").since(kWithContention).boolean(own.isBusy);
@@ -68,6 +71,14 @@ bool hasMeasuredTimes(const ScenarioFile& file) {
     const std::string* stated =
         workload != nullptr ? workload->find(workload->name == "image-recognition" ? "work" : "time") : nullptr;
     return stated != nullptr && *stated == file.of<MeasuredModel>().work;
+}
+
+double errorOfMeanTime(const ScenarioFile& file) {
+    const MeasuredModel& measured = file.of<MeasuredModel>();
+    const auto* workload = std::get_if<Spec>(&file.workload);
+    const std::string* items = workload != nullptr ? workload->find("items") : nullptr;
+    return items != nullptr && *items == std::to_string(measured.items) ? measured.error
+                                                                        : std::max(measured.error, measured.errorOfOthers);
 }
 
 bool fitsPartitionsToCores(const ScenarioFile& file) {
@@ -108,7 +119,7 @@ Message measurementSentence(const ScenarioFile& file, double speed, double cores
         sentences.push_back(measured.items > 0 ? Message("The times come from %1 %plural{input|inputs}1, measured on "
                                                          "%2%select{|, which was busy}3. Their mean may be off by %4 %.",
                                                          {measured.items, measured.computer, measured.isBusy,
-                                                          formatNumber(100 * measured.error, 2)})
+                                                          formatNumber(100 * errorOfMeanTime(file), 2)})
                                                : Message("The times are those of %1 on %2 %plural{image|images}2, measured on "
                                                          "%3. A core of %4 stands for one of its threads.",
                                                          {shown(measured.model), measured.images, measured.computer,

@@ -22,9 +22,12 @@ struct MeasuredModel {
     bool isBusy = false;       // other programs took a notable share of the computer meanwhile
     double longest = 0;        // s of the sample's longest input
     std::uint32_t failed = 0;  // inputs of the sample
+    double errorOfOthers = 0;  // as `error`, for further inputs like them, if the sample was all that there are; else 0
     bool operator==(const MeasuredModel&) const = default;
 };
 void describeMeasuredModel(Fields& f, MeasuredModel& measured);
+// MeasuredModel::error for the scenario's workload, which may have more inputs than were there to measure.
+double errorOfMeanTime(const ScenarioFile& file);
 
 // Whether that argument of the inference kernel is the path of a file.
 bool namesKernelFile(const std::string& key, const std::string& value);
