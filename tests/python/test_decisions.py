@@ -158,6 +158,23 @@ class InPython(unittest.TestCase):
         with self.assertRaisesRegex(clusterloom.SchedulerError, "must declare 'rejects'"):
             clusterloom.run(scenario, lambda view: view.reject(view.ready[0]))
 
+    def test_a_tournament_ranks_by_a_function(self):
+        def transfers(run):
+            return run.transfers.rows
+        held = clusterloom.tournament("montage", "heft,fifo", repeat=6, rank_by=clusterloom.using(transfers, better="less"))
+        self.assertEqual(held.winner, "heft")
+
+    def test_a_replan_without_its_declaration_is_named(self):
+        class First:
+            def replan(self, *event):
+                return True
+
+            def plan(self, view):
+                for task in view.tasks.by(view.tasks.ranks()):
+                    view.schedule.place(task, 0)
+        with self.assertWarnsRegex(clusterloom.ResultWarning, "never called"):
+            clusterloom.run("montage", First)
+
     def test_new_plans_are_those_of_lua(self):
         @clusterloom.declare(replans=True)
         class Heft:

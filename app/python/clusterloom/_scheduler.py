@@ -12,7 +12,7 @@ import sys
 from dataclasses import dataclass
 from typing import Any, Callable, Mapping, NamedTuple, Optional, Protocol, SupportsIndex, TypeVar, Union, overload
 
-from ._errors import Error
+from ._errors import Error, warn
 from ._files import RandomStreams, named_file
 from ._native.view import View
 from ._program import ProcessMaker, declaration_of, is_program, joined_arguments, with_arguments
@@ -173,7 +173,10 @@ def _rules_of(scheduler: Any, copies: bool) -> Rules:
     if inspect.isgeneratorfunction(react or plan) or inspect.iscoroutinefunction(react or plan):
         raise TypeError("a scheduler neither yields nor awaits: it calls view.place(task, node) and returns")
     insertion = bool(getattr(scheduler, "insertion", True))
-    return Rules(plan, react, grew, second_attempt, replan, insertion, _declaration_of(scheduler))
+    declaration = _declaration_of(scheduler)
+    if replan is not None and '"replans"' not in declaration:
+        warn("replan() is never called without @clusterloom.declare(replans=True)")
+    return Rules(plan, react, grew, second_attempt, replan, insertion, declaration)
 
 
 class _RunOfFile:

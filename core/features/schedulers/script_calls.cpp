@@ -96,6 +96,11 @@ public:
         return {};
     }
 
+    [[nodiscard]] bool definesUnusedReplan(std::size_t at) const {
+        return is(at, "replan") && is(at - 1, "function") && !is(at - 2, "local") &&
+               ranges::count(tokens_, std::string_view("replans"), &LuaSourceToken::text) == 0;
+    }
+
 private:
     // An index before the first token wraps around, and so lies beyond the last.
     [[nodiscard]] bool is(std::size_t at, std::string_view text) const { return at < tokens_.size() && tokens_[at].text == text; }
@@ -132,7 +137,9 @@ Messages warningsOfScriptCalls(const std::string& name, std::string_view source)
     Messages warnings;
     const ScriptCallReader reader(source);
     for (std::size_t at = 0; at < reader.tokens().size() && warnings.size() < kMostWarnings; ++at) {
-        const Message fault = reader.faultAt(at);
+        const Message fault = reader.definesUnusedReplan(at)
+                                  ? Message("replan() is never called without scheduler{replans = true}")
+                                  : reader.faultAt(at);
         if (fault.empty()) continue;
         const std::string_view before(source.data(), reader.tokens()[at].text.data());
         warnings.push_back(Message(kWarningOfScript, {name, ranges::count(before, '\n') + 1, fault}));

@@ -226,7 +226,7 @@ std::vector<NamedFile> namedFiles(const TournamentQuestion& question) {
         add(probe);
     }
     if (const std::optional<OwnMetric> own = OwnMetric::named(question.rankBy);
-        own && seen.insert(fileOfScript(own->spec.name)).second)
+        own && namesPython(own->spec.name) && seen.insert(fileOfScript(own->spec.name)).second)
         files.push_back({FileRole::script, fileOfScript(own->spec.name)});
     for (std::size_t i = 0, named = files.size(); i < named; ++i)
         for (std::string& module : modulesImportedBy(files[i].path))

@@ -42,7 +42,9 @@ std::optional<double> readExpectedMakespan(const RunMeasures& of) {
 std::optional<double> readEffectiveShare(const RunMeasures& of) {
     const Metrics& metrics = of.metrics();
     if (!of.run().complete() || !(metrics.makespan > 0)) return std::nullopt;
-    return std::max(metrics.criticalPathSeconds, metrics.areaBound) / metrics.makespan;
+    const double share = std::max(metrics.criticalPathSeconds, metrics.areaBound) / metrics.makespan;
+    // The bounds also count the tasks that were dropped.
+    return metrics.committed < metrics.tasks && share > 1 ? std::nullopt : std::optional(share);
 }
 
 constexpr Text kNeedsFailover("the records of a standby that took over");

@@ -167,6 +167,8 @@ Report comparisonReport(const std::vector<ComparedRound>& rounds, const Contest&
 int compare(const CompareOptions& options) {
     const HeldWarnings held;
     if (options.json && options.csv) return reportError(failure("give either --json or --csv"));
+    if (options.csv && !options.curves.baseline.empty())
+        reportWarning(Message("--csv prints the results themselves; the ratios to --baseline are in the text, --latex and --figure"));
     std::vector<ScenarioInput> inputs;
     for (const std::string& input : options.inputs) inputs.push_back(openInput(input));
     const ComparisonRequest request = withSavedChoices({

@@ -63,7 +63,8 @@ std::optional<double> readConstraintsMet(const RunMeasures& of) {
 
 ReportSection plannedDeadlineSection(const RunSectionInput& in) {
     ReportSection section;
-    const std::optional<double> due = schedulerDeadline(in.scenario(), in.scenario().file.scheduler);
+    const std::optional<double> own = schedulerDeadline(in.scenario(), in.scenario().file.scheduler),
+                                due = own || !hasConstraints(in.scenario()) ? own : deadlineOfQuestion(in.scenario().file);
     if (!due) return section;
     const double late = in.measures.metrics().makespan - *due;
     if (leavesTasksUndone(in.measures))
@@ -72,7 +73,7 @@ ReportSection plannedDeadlineSection(const RunSectionInput& in) {
         section.paragraph(Message("The run misses the deadline of %1 by %2.", {roughDuration(*due), roughDuration(late)}));
     else
         section.paragraph(Message("The run meets the deadline of %1.", {roughDuration(*due)}));
-    section.data["schedulerDeadline"] = *due;
+    if (own) section.data["schedulerDeadline"] = *own;
     return section;
 }
 

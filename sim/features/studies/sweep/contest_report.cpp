@@ -141,6 +141,9 @@ ReportSection contestSection(const Contest& contest) {
                 "multiple of its lower bound;}2",
                 {contest.metric().title, contest.metric().isMakespan()}));
     section.line(Text("vs first: the difference to the first row, as a geometric mean over the cases"));
+    if (contest.metric().isBetter(1, 0))
+        section.line(
+            Text("more is better, so the percentages compare reciprocals: +50 % means that the other has 1.5 times the value"));
     if (contest.hasConstraints())
         section.line(
             Text("a result that misses the deadline or the budget ranks behind all that keep them, and is no gain in 'vs best'; "
