@@ -96,7 +96,8 @@ Message misfitOfRecords(const Scenario& scenario, const ReplayedRecord& record) 
     for (const auto& [cores, time, simulated, leastScale] : runs)
         if (const double least = leastScale * simulated; least > time && isMisfit(time, least))
             return Message(
-                "The run of %1 is simulated as %2, although its tasks take as long: it had another order or other limits. Times "
+                "The run of %1 is simulated as %2, although its tasks take as long in all: it had another order, other limits or "
+                "other times of single steps. Times "
                 "near its size may be too long.",
                 {formatDuration(time), formatDuration(least, 3, time)});
     for (const TaskContention::Record& fast : runs)

@@ -292,7 +292,8 @@ private:
         }
         if (!isOneBuild_)
             draft_.tellAssumed(
-                Message("the log is of several builds, so it has no recorded time; the last time of each command counts"));
+                Message("the log is of several builds, so it has no recorded time; the last time of each command counts, and "
+                        "their order may differ from a clean build's"));
         run.workers = static_cast<std::uint32_t>(greatestOverlap(busy).weight);
         run.assumesWorkers = !isOneBuild_;
         draft_.replayAs(std::move(run));

@@ -269,13 +269,17 @@ Message limitCaption(const RunAnalysis& analysis) {
 }
 
 RecordedPoint recordedPointOf(const RunAnalysis& analysis) {
+    const auto coresOfFirstNode = [](const Run& run) { return run.scenario->platform->node(NodeId(0)).cores; };
     const double time = analysis.limit == Bottleneck::arrivals ? 0 : analysis.run->scenario->recordedMakespan.value_or(0);
     const std::uint32_t cores = recordedCores(*analysis.run->scenario);
     for (const TaskContention::Record& run : analysis.contention().runs)
         if (run.cores == analysis.run->scenario->platform->totalCores())
             return {run.time, run.cores, analysis.sizeOfCores(run.cores)};
     if (analysis.record && analysis.unit == RunAnalysis::Unit::nodes)
-        return {time, analysis.record->cores(), analysis.sizeOfCores(analysis.record->cores())};
+        return {time, analysis.record->cores(),
+                coresOfFirstNode(*analysis.record->replay) == coresOfFirstNode(*analysis.run)
+                    ? analysis.sizeOfCores(analysis.record->cores())
+                    : workersPhrase(analysis.record->cores(), RunAnalysis::Unit::cores)};
     const bool areWorkers = analysis.unit == RunAnalysis::Unit::workers;
     return {time, cores, workersPhrase(cores, areWorkers ? analysis.unit : RunAnalysis::Unit::cores)};
 }

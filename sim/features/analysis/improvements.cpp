@@ -146,8 +146,7 @@ Status findChanges(RunAnalysis& analysis, const AnalysisVariants& variants) {
 
 Messages assumptionsOfAnalysis(const RunAnalysis& analysis) {
     const Scenario& scenario = *analysis.run->scenario;
-    Messages all{analysis.contention().cores > 0
-                     ? Text("Task times are assumed to grow linearly with the number of busy workers.")
+    Messages all{analysis.contention().cores > 0  ? Text("Task times are assumed to grow linearly with the number of workers.")
                  : isBestCase(scenario, HUGE_VAL) ? Text("Tasks are assumed not to slow each other; a second run on another "
                                                          "number of workers would tell%hint{ (analyze RUN RUN)}.")
                                                   : Text("Task times are assumed not to change with the number of workers.")};

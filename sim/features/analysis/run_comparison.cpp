@@ -264,7 +264,7 @@ Message slowedStepsSentence(std::span<const SlowedStep> steps) {
         if (names.size() < 2)
             names.push_back(
                 Message("%1 (%2 times as long)", {shortStepName(step.name), formatNumber(step.after / step.before, 2)}));
-    return names.empty() ? Message() : Message("Most is lost in %1.", {joinAsList(names)});
+    return names.empty() ? Message() : Message("By the fitted slowdown, most is lost in %1.", {joinAsList(names)});
 }
 
 }  // namespace loom

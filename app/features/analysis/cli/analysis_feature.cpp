@@ -35,6 +35,7 @@ int runAnalyze(const AnalyzeOptions& options) {
     else
         printReport(report, options.json);
     if (options.keepAs.empty()) return kDone;
+    if (!options.price.empty()) reportWarning(Message("--price is no part of the kept scenario; give it again with that file"));
     const ScenarioFile& file = analysis->run->scenario->file;
     std::vector<NamedFile> read = filesRead(options.input, file);
     for (const std::string& path : options.also) read.push_back(inputRead(path));
