@@ -17704,8 +17704,8 @@ This takes a while for many tasks; Ctrl+. cancels it.</source>
         <translation>%1：发生网络分区</translation>
     </message>
     <message>
-        <source>The scenario reads files outside its folder, and a saved run or an export holds their content: %1</source>
-        <translation>此场景会读取自身文件夹之外的文件，保存的运行记录或导出结果将包含这些文件的内容：%1</translation>
+        <source>The scenario reads files outside its folder, and a saved run or an export may hold their content: %1</source>
+        <translation>此场景会读取自身文件夹之外的文件，保存的运行记录或导出结果可能包含这些文件的内容：%1</translation>
     </message>
     <message>
         <source>deadline</source>

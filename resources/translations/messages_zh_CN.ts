@@ -906,6 +906,8 @@
   <translation>%1 无休止地变化，每秒超过 %2 次</translation></message>
 <message><source>%1 chooses which nodes to rent, but no node has a price with "rented": true</source>
   <translation>%1 用于选择租用哪些节点，但没有节点的价格写了 "rented": true</translation></message>
+<message><source>%1 computes for %2, and %3 for %4</source>
+  <translation>%1 的计算时间为 %2，%3 的为 %4</translation></message>
 <message><source>%1 concurrent %plural{user|users}1</source>
   <translation>%1 个并发用户</translation></message>
 <message><source>%1 configurations were tried in %2 runs%select{%hint{; --all prints them}|}3.</source>
@@ -1646,6 +1648,8 @@
   <translation>等待数据 %1</translation></message>
 <message><source>%1 waits %2 behind %3</source>
   <translation>%1 在 %3 之后等待了 %2</translation></message>
+<message><source>%1 waits %2 for data, because %select{the network is partitioned|%4 is cut}3 for %5</source>
+  <translation>%1 等待数据 %2，因为%select{网络分区| %4 中断}3了 %5</translation></message>
 <message><source>%1 waits %2 on a mostly idle node, planned behind %3</source>
   <translation>%1 被安排在 %3 之后，在基本空闲的节点上等待了 %2</translation></message>
 <message><source>%1 waits %2%3</source>
@@ -3888,6 +3892,8 @@
   <translation>Kubernetes 默认分散放置 Pod，且不会移动它们，因此紧凑的装箱可能需要 descheduler。</translation></message>
 <message><source>By formula, for the first task of each kind; the speed-up is over one core:</source>
   <translation>按公式计算每个类别的第一个任务；加速比相对于单核：</translation></message>
+<message><source>By the fitted slowdown, most is lost in %1.</source>
+  <translation>按拟合的减速，损失最多的是 %1。</translation></message>
 <message><source>Bytes moved</source>
   <translation>传输的字节数</translation></message>
 <message><source>CLUSTERLOOM_ONNXRUNTIME names '%1', which this build cannot load as ONNX Runtime</source>
@@ -4742,8 +4748,6 @@
   <translation>一个节点上超过 %1 个工作者可能会相互拖慢，这一点没有测量过。</translation></message>
 <message><source>More users were not tried, because they would wait for a place in a batch.</source>
   <translation>未尝试更多用户，因为他们需要等待批次中的空位。</translation></message>
-<message><source>Most is lost in %1.</source>
-  <translation>损失最多的是 %1。</translation></message>
 <message><source>Most pods of the list have finished%hint{; --goal 'p95(wait) &lt; 1 min' replays them as jobs}.</source>
   <translation>列表中的大多数 Pod 已经结束%hint{；--goal 'p95(wait) &lt; 1 min' 会把它们当作作业重放}。</translation></message>
 <message><source>My guess: </source>
@@ -5008,8 +5012,8 @@
   <translation>单个回答的正确率是 %1，不高于随便猜的 %2，所以多问没有用，低于它时还会更差。需要水平更高的标注员。</translation></message>
 <message><source>One block by itself, as providers quote it</source>
   <translation>单个数据块（服务商公布的口径）</translation></message>
-<message><source>One of the first inputs took %1, but far less when it ran again, so that counts as the program's start. If a cache made it faster, the prediction is too low.</source>
-  <translation>最初的输入中有一个用了 %1，再次运行时却快得多，因此这部分算作程序的启动时间。如果是缓存使它变快，预测就会偏低。</translation></message>
+<message><source>One of the first inputs took %1, but far less when it ran again, so that counts as the program's start, which the prediction leaves out%hint{; a plan adds it with --setup}. If a cache made it faster, the prediction is too low.</source>
+  <translation>最初的输入中有一个用了 %1，再次运行时却快得多，因此这部分算作程序的启动时间，预测不包含它%hint{；规划时可用 --setup 加上}。如果是缓存使它变快，预测就会偏低。</translation></message>
 <message><source>One processor runs these jobs round robin, with a time slice of %1 s. A new job, and one whose slice is over, joins the end of the queue. Switching takes no time.</source>
   <translation>一个处理器按时间片轮转运行这些作业，时间片为 %1 s。新到的作业和用完时间片的作业都排到队尾。切换不花时间。</translation></message>
 <message><source>One reason is that %1.</source>
@@ -5632,8 +5636,8 @@
   <translation>任务错误 %1</translation></message>
 <message><source>Task times are assumed not to change with the number of workers.</source>
   <translation>假设任务耗时不随工作节点数变化。</translation></message>
-<message><source>Task times are assumed to grow linearly with the number of busy workers.</source>
-  <translation>假定任务时间随忙碌的工作节点数线性增长。</translation></message>
+<message><source>Task times are assumed to grow linearly with the number of workers.</source>
+  <translation>假定任务时间随工作节点数线性增长。</translation></message>
 <message><source>Task times are scaled to match the runs.</source>
   <translation>任务用时已按比例调整，以符合这些运行。</translation></message>
 <message><source>TaskPlacementGroupRemoved: the placement group of %1 was removed</source>
@@ -6004,8 +6008,6 @@
   <translation>%1 最大的损失是：%2（%3）。</translation></message>
 <message><source>The largest loss: %1 (%2).</source>
   <translation>最大的损耗是 %1，占 %2。</translation></message>
-<message><source>The largest pods are placed first; leaving out some of these instead may leave fewer pods over.</source>
-  <translation>最大的 Pod 最先放置；改为舍弃其中几个，剩下的 Pod 可能更少。</translation></message>
 <message><source>The largest term: %1 (%2 of the time).</source>
   <translation>最大的一项是 %1，占 %2 的时间。</translation></message>
 <message><source>The laws of speed-up</source>
@@ -6162,6 +6164,8 @@
   <translation>所有者再次提交 %task：节点排空不计入 max_retries。</translation></message>
 <message><source>The p95 wait of the %1 is still %2.</source>
   <translation>%1 的 p95 等待时间仍为 %2。</translation></message>
+<message><source>The packing leaves as few pods over as it can find, so these are often the largest; another may leave fewer.</source>
+  <translation>装箱会尽量减少剩余的 Pod，因此剩下的往往是最大的；其他装法也许剩得更少。</translation></message>
 <message><source>The page ends after %1 of the run's %2 events.</source>
   <translation>运行共有 %2 个事件，本页只显示前 %1 个。</translation></message>
 <message><source>The page holds copies of these files: %1.</source>
@@ -6210,6 +6214,8 @@
   <translation>价格是假设的%hint{；可用 --price 指定}。</translation></message>
 <message><source>The price is taken to be that of one %select{worker|node|core}1 for an hour.</source>
   <translation>价格按每个%select{工作节点|节点|核心}1每小时计。</translation></message>
+<message><source>The price is taken to be that of one node with %1 cores for an hour.</source>
+  <translation>价格按一个 %1 核节点一小时计。</translation></message>
 <message><source>The prices are examples.</source>
   <translation>这些价格只是示例。</translation></message>
 <message><source>The prices in %1 per GPU-hour are: %2.</source>
@@ -6272,8 +6278,8 @@
   <translation>已记录的回答（正确率 %1）已经用尽，规划不能再要新的回答。</translation></message>
 <message><source>The recorded run</source>
   <translation>实际运行记录</translation></message>
-<message><source>The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here; tasks are assumed to take as long on any number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4</source>
-  <translation>记录中的运行在 %2 个核上用了 %1，这里需要 %3；假设任务耗时不随核数变化。%select{%hint{“clusterloom analyze”会尝试其他核数。}|}4</translation></message>
+<message><source>The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here%select{| before the correction}5; tasks are assumed to take as long on any number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4</source>
+  <translation>记录中的运行在 %2 个核上用了 %1，这里%select{|在校正前}5需要 %3；假设任务耗时不随核数变化。%select{%hint{“clusterloom analyze”会尝试其他核数。}|}4</translation></message>
 <message><source>The recorded waits%select{|. Limits that you have not stated are inferred, and may be chance}1:</source>
   <translation>记录的等待%select{|。未经说明的限额是推断出来的，可能只是巧合}1：</translation></message>
 <message><source>The reduces from %task on may begin: %1 of the %2 maps are done.</source>
@@ -6338,8 +6344,8 @@
   <translation>截止时间为 %1，这次运行晚了 %2。</translation></message>
 <message><source>The run misses the deadline of %1, because tasks were dropped.</source>
   <translation>有任务被丢弃，所以这次运行没能在截止时间 %1 之前完成。</translation></message>
-<message><source>The run of %1 is simulated as %2, although its tasks take as long: it had another order or other limits. Times near its size may be too long.</source>
-  <translation>耗时 %1 的那次运行被仿真为 %2，尽管任务时间相同：它的顺序或限制不同。该规模附近的时间可能偏长。</translation></message>
+<message><source>The run of %1 is simulated as %2, although its tasks take as long in all: it had another order, other limits or other times of single steps. Times near its size may be too long.</source>
+  <translation>耗时 %1 的那次运行被仿真为 %2，尽管任务的总时间相同：它的顺序、限制或个别步骤的耗时不同。该规模附近的时间可能偏长。</translation></message>
 <message><source>The run stops at %1, unfinished.</source><comment>player</comment>
   <translation>运行在 %1 停止，未能完成。</translation></message>
 <message><source>The run was stopped at %1: %2.</source>
@@ -6350,8 +6356,8 @@
   <translation>这些运行难以说明超过 %1 时的情况。</translation></message>
 <message><source>The sample is too small to show the effect of an input's size.</source>
   <translation>样本太小，看不出输入大小的影响。</translation></message>
-<message><source>The sample of %1 is too small to be sure of the mean within 10 %. Take about %2 inputs%hint{, with --sample %2}.</source>
-  <translation>%1 个输入的样本太小，无法把均值确定在 10% 以内。请取约 %2 个输入%hint{，即使用 --sample %2}。</translation></message>
+<message><source>The sample of %1 is too small to %select{show rare slow inputs, which the range leaves out|be sure of the mean within 10 %}3. Take about %2 inputs%hint{, with --sample %2}.</source>
+  <translation>%1 个样本太少，%select{无法显示罕见的慢输入，范围也不包含它们|无法把平均值确定在 10% 以内}3。请取约 %2 个输入%hint{（--sample %2）}。</translation></message>
 <message><source>The scaled speed-up is %1 − %2 × (%1 − 1) = %3.</source>
   <translation>扩展加速比为 %1 − %2 × (%1 − 1) = %3。</translation></message>
 <message><source>The scenario checks neither clients nor invariants, so only errors could be found.</source>
@@ -6596,8 +6602,6 @@
   <translation>这个集群没有机架。</translation></message>
 <message><source>This cluster has no regions or zones; the platform wan has some.</source>
   <translation>这个集群没有区域或可用区；平台 wan 有多个区域。</translation></message>
-<message><source>This cluster has nodes of several kinds, so none were taken away%hint{; --vary nodes=… tries that}.</source>
-  <translation>此集群有多种节点，因此没有尝试减少节点%hint{；可用 --vary nodes=… 尝试}。</translation></message>
 <message><source>This cluster lacks what %1 of the %2 stated failures name, so they are left out.</source>
   <translation>所给的 %2 个故障中，有 %1 个涉及此集群所没有的对象，已略去。</translation></message>
 <message><source>This computer is classifying %1 %plural{image|images}2…</source>
@@ -7726,8 +7730,8 @@
   <translation>解答可以删除代码框架中声明的不变式；请把它们移入单独的文件，并在程序的“invariants”键中指定该文件</translation></message>
 <message><source>a span of time is written 'zoom: 2 s .. 3 s'</source>
   <translation>时间段应写作“zoom: 2 s .. 3 s”</translation></message>
-<message><source>a spike beside a file needs the 'rate' before and after it</source>
-  <translation>给文件加上高峰时，须用 'rate' 给出高峰前后的速率</translation></message>
+<message><source>a spike needs the 'rate' before and after it, and a file that has no arrivals of its own, such as a summary</source>
+  <translation>突发流量需要其前后的“rate”，并且文件本身不能带有到达时刻（例如摘要文件）</translation></message>
 <message><source>a split of the input has no replica that can be read</source>
   <translation>有一个输入分片没有可读取的副本</translation></message>
 <message><source>a star has at most %1 nodes</source>
@@ -11432,6 +11436,8 @@
   <translation>更多表格可用 'run --table NAME' 导出为 CSV：%1</translation></message>
 <message><source>more in the table</source>
   <translation>其余见表格</translation></message>
+<message><source>more is better, so the percentages compare reciprocals: +50 % means that the other has 1.5 times the value</source>
+  <translation>数值越大越好，因此百分比比较的是倒数：+50% 表示对方的数值是其 1.5 倍</translation></message>
 <message><source>more nodes</source>
   <translation>更多节点</translation></message>
 <message><source>more requests ran at once than %1 workers allow</source>
@@ -13184,8 +13190,8 @@
   <translation>读法定人数</translation></message>
 <message><source>reading input</source>
   <translation>读取输入</translation></message>
-<message><source>reads files outside its folder, and a saved run or an export holds their content: %1</source>
-  <translation>读取了所在文件夹之外的文件，运行记录或导出的文件会包含它们的内容：%1</translation></message>
+<message><source>reads files outside its folder, and a saved run or an export may hold their content: %1</source>
+  <translation>读取了所在文件夹之外的文件，运行记录或导出的文件可能包含它们的内容：%1</translation></message>
 <message><source>reads of corrupt data</source>
   <translation>读到损坏数据的次数</translation></message>
 <message><source>ready at</source>
@@ -13328,6 +13334,8 @@
   <translation>重复间隔</translation></message>
 <message><source>repeats every</source>
   <translation>重复周期</translation></message>
+<message><source>replan() is never called without scheduler{replans = true}</source>
+  <translation>没有 scheduler{replans = true} 时，replan() 永远不会被调用</translation></message>
 <message><source>replayed</source><comment>events</comment>
   <translation>重放</translation></message>
 <message><source>replica</source>
@@ -15196,8 +15204,8 @@
   <translation>日志没有说明各任务何时运行，所以只比较结束时间</translation></message>
 <message><source>the log has no entry; build first</source>
   <translation>日志中没有记录；请先编译</translation></message>
-<message><source>the log is of several builds, so it has no recorded time; the last time of each command counts</source>
-  <translation>日志包含多次编译，因此没有记录的总时间；每条命令以最后一次的耗时为准</translation></message>
+<message><source>the log is of several builds, so it has no recorded time; the last time of each command counts, and their order may differ from a clean build's</source>
+  <translation>日志包含多次编译，因此没有记录的总时间；每条命令以最后一次的耗时为准，其顺序可能与完整编译不同</translation></message>
 <message><source>the log is read as recorded on %1 %plural{instance|instances}1 of %2 %plural{worker|workers}2; 'loggedInstances' and 'loggedWorkers' state that apart from what is simulated</source>
   <translation>日志按记录于 %1 个实例、每个实例 %2 个工作进程来读取；'loggedInstances' 和 'loggedWorkers' 可单独给出这些值，与仿真的配置无关</translation></message>
 <message><source>the log is taken to have run on the cluster as --set changes it; --vary asks about another one</source>
@@ -15896,6 +15904,8 @@
   <translation>服务器在等待第 %1 次更新，但没有工作进程送来</translation></message>
 <message><source>the service '%1' is not running; declare it under 'services', or list it among the scenario's programs</source>
   <translation>服务“%1”没有运行；请在“services”中声明它，或把它列入场景的程序</translation></message>
+<message><source>the service has no metric '%1'; 'spikeP99' needs a stated spike</source>
+  <translation>该服务没有指标“%1”；“spikeP99”需要先指定突发流量</translation></message>
 <message><source>the shape of '%1' is not known, so its GPUs cannot be planned; give its config.json as the model</source>
   <translation>不知道“%1”的结构，因此无法规划所需的 GPU；请把它的 config.json 作为模型给出</translation></message>
 <message><source>the share of the log to fit on must lie between 0 and 1</source>

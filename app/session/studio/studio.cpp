@@ -218,7 +218,7 @@ void Studio::take(quint64 request, const OpenedFilesPtr& files) {
         }
     }
     if (!files->outside.isEmpty())
-        emit notice(tr("The scenario reads files outside its folder, and a saved run or an export holds their content: %1")
+        emit notice(tr("The scenario reads files outside its folder, and a saved run or an export may hold their content: %1")
                         .arg(files->outside.join(QStringLiteral(", "))));
     const QString remarks = messageText(joinMessages(files->remarks, Text("%1; %2", "list")));
     if (files->ignored.isEmpty() && !remarks.isEmpty()) emit notice(remarks);

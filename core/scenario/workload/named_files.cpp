@@ -147,7 +147,7 @@ std::vector<std::string> filesOutside(const std::string& own, const std::vector<
 Message warningOfFilesOutside(const std::string& own, const std::vector<NamedFile>& files) {
     const std::vector<std::string> paths = filesOutside(own, files);
     if (paths.empty()) return {};
-    return Message("reads files outside its folder, and a saved run or an export holds their content: %1",
+    return Message("reads files outside its folder, and a saved run or an export may hold their content: %1",
                    {joinTexts(paths, ", ")});
 }
 

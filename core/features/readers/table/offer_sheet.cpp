@@ -147,6 +147,9 @@ public:
                 warnings.push_back(Message("'%1' has no running cost", {row["name"].get<std::string>()}));
         }
         if (names.empty()) return failure("the table has no offers");
+        // The title of a column that no row fills decides only if nothing else names a currency.
+        for (const std::string& title : titles_)
+            if (currencies_.empty() && !currencyIn(title).empty()) currencies_.insert(currencyIn(title));
         if (currencies_.size() > 1) return failure("the prices are in %1; convert them into one", {joinTexts(currencies_, ", ")});
         if (currencies_.empty()) warnings.push_back(Message("no currency is named, so EUR is assumed"));
         list_["currency"] = currencies_.empty() ? "EUR" : *currencies_.begin();

@@ -64,8 +64,8 @@ public:
                         "%hint{; --fail 'a node crashes at 1 s' plans for that}.",
                         {stranded, terms_.growth.share > 0, purchase.hasSpot(purchase.answer()), question_.usableShare < 1}));
         if (!purchase.meetsGoals())
-            wording.gravest.push_back(
-                Message("The largest pods are placed first; leaving out some of these instead may leave fewer pods over."));
+            wording.gravest.push_back(Message(
+                "The packing leaves as few pods over as it can find, so these are often the largest; another may leave fewer."));
         if (!terms_.keepsToday && terms_.today > 0)
             wording.frame.risks.push_back(
                 Message("Rented nodes take the place of today's%hint{; --today keep adds them instead}."));

@@ -64,11 +64,35 @@ std::uint32_t countOfNodes(const std::vector<AddedNodes>& list) {
     return count;
 }
 
+// Gives nothing for a list that is not enough.
+using OutcomeIfEnough = Function<std::optional<PlanOutcome>(const std::vector<AddedNodes>&)>;
+
+// The steps follow the mean wait, so some of them may do nothing for the goals. Each keeps only the nodes that these need.
+std::vector<AddedNodes> withoutSpareNodes(std::vector<AddedNodes> list, const OutcomeIfEnough& outcomeIfEnough) {
+    for (std::size_t i = list.size(); i-- > 0;) {
+        const auto listWith = [&](std::uint32_t count) {
+            std::vector<AddedNodes> fewer = list;
+            fewer[i].count = count;
+            ranges::erase_if(fewer, [](const AddedNodes& each) { return each.count == 0; });
+            return fewer;
+        };
+        std::uint32_t least = list.size() == 1 ? 1 : 0, enough = list[i].count;
+        while (least < enough) {
+            const std::uint32_t middle = (least + enough) / 2;
+            if (outcomeIfEnough(listWith(middle)))
+                enough = middle;
+            else
+                least = middle + 1;
+        }
+        list = listWith(enough);
+    }
+    return list;
+}
+
 // Work that runs in waves misleads a search by single steps, so each kind is also tried alone, with the fewest nodes that are
-// enough. `best` is what those steps have found, and `outcomeIfEnough` gives nothing for a list that is not enough.
-std::vector<AddedNodes> bestOfKindsAlone(
-    const PlanQuestion& question, std::span<const AddedNodes> offers, std::vector<AddedNodes> best,
-    const Function<std::optional<PlanOutcome>(const std::vector<AddedNodes>&)>& outcomeIfEnough) {
+// enough. `best` is what those steps have found.
+std::vector<AddedNodes> bestOfKindsAlone(const PlanQuestion& question, std::span<const AddedNodes> offers,
+                                         std::vector<AddedNodes> best, const OutcomeIfEnough& outcomeIfEnough) {
     constexpr std::uint32_t kMostAloneOverMixed = 8;
     const bool countsNodes = question.objective && question.objective->name == "nodes";
     for (const AddedNodes& offer : offers) {
@@ -177,11 +201,13 @@ std::optional<Setting> chooseAddedNodes(PlanRunner& runner) {
             if (gain(tried[i]) < kLeastGainOfLongLog * gain(*best)) offers.erase(offers.begin() + static_cast<std::ptrdiff_t>(i));
         present = *best;
     }
-    if (!subject.isJobQueue && !subject.isCostly() && !added.empty() && offers.size() > 1 && present && isSafe(*present))
-        added = bestOfKindsAlone(question, offers, std::move(added), [&](const std::vector<AddedNodes>& list) {
-            const std::optional<PlanOutcome> outcome = runner.outcome(requestOf(list));
-            return outcome && isSafe(*outcome) ? outcome : std::nullopt;
-        });
+    const OutcomeIfEnough outcomeIfEnough = [&](const std::vector<AddedNodes>& list) {
+        const std::optional<PlanOutcome> outcome = runner.outcome(requestOf(list));
+        return outcome && isSafe(*outcome) ? outcome : std::nullopt;
+    };
+    if (!subject.isLongLog() && !subject.isCostly() && !added.empty() && offers.size() > 1 && present && isSafe(*present))
+        added = subject.isJobQueue ? withoutSpareNodes(std::move(added), outcomeIfEnough)
+                                   : bestOfKindsAlone(question, offers, std::move(added), outcomeIfEnough);
     if (added.empty() || runner.stopped()) return std::nullopt;
     return Setting{kClusterAdd, addedNodesText(added)};
 }
@@ -239,12 +265,16 @@ std::optional<Setting> chooseNodes(PlanRunner& runner) {
     if (sizes == question.axes.end() || ranges::count(question.axes, kClusterAdd, &Axis::path) > 0) return std::nullopt;
     const std::uint32_t nodes = subject.cluster.nodes;
     const double fewest =
-        question.growsSizes && !subject.isJobQueue ? 1 : settingNumber(std::ranges::min(sizes->values, {}, settingNumber));
+        question.growsSizes && (!subject.isJobQueue || (question.choosesKinds() && !question.keepsTodaysNodes()))
+            ? 1
+            : settingNumber(std::ranges::min(sizes->values, {}, settingNumber));
     const RunRequest today{question.pointWith({{kClusterNodes, settingText(nodes)}}), 0, 1};
-    // A limit on the cost must not hide the steps that lead to cheaper nodes.
+    // A limit on the cost or on idle cores must not hide the steps that lead to cheaper nodes.
     PlanQuestion unlimited = question;
-    for (PlanGoal& goal : unlimited.goals)
+    for (PlanGoal& goal : unlimited.goals) {
         if (goal.measure.isCost() && goal.wantsLess()) goal.limit = std::numeric_limits<double>::max();
+        if (goal.wantsBusyCores()) goal.limit = 0;
+    }
     PlanRunner judge = runner.judgingBy(unlimited);
     const bool shrinks = question.choosesKinds() && question.variesOnlyNodes() && fewest < nodes &&
                          judge.outcome(today).value_or(PlanOutcome{}).enough;

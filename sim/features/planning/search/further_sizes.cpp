@@ -46,7 +46,9 @@ public:
         const PlanOutcome &front = cells_.front(), &last = cells_.back(),
                           &before = cells_[cells_.size() - std::min<std::size_t>(cells_.size(), 2)];
         const bool isTooSmall = last.tooSmall || (last.isOverloaded && last.bounds.coreLoad >= 1);
-        if (last.fixed && question_.limitsEnd() && question_.goals.size() > 1) fill(leastByBounds(last), subject_.roomyNodes);
+        const bool hasBudget = ranges::any_of(question_.goals, [](const PlanGoal& goal) { return goal.measure.isCost(); });
+        if (last.fixed && (hasBudget || (question_.limitsEnd() && question_.goals.size() > 1)))
+            fill(leastByBounds(last), subject_.roomyNodes);
         if (!more_.empty()) return more_;
         if (!isTooSmall && isTooLarge(last) && leastByBounds(last) <= sizes_.back()) {
             if (!front.isOverloaded && front.nodes > 0) add(fewest());
@@ -85,7 +87,7 @@ public:
         if (largerMayBeBetter) bisectBelow(leader + 1);
         if (!question_.growsSizes) return more_;
         if (more_.empty()) addBelowOverloadedSystem(leader);
-        if (leader == 0 && !(question_.choosesKinds() && subject_.isJobQueue))
+        if (leader == 0 && !question_.keepsTodaysNodes())
             add(subject_.isCostly() ? std::max(fewest(), std::floor(sizes_.front() / step_ / 2) * step_) : fewest());
         const double most = objective && objective->isEnd() && cells_[leader].fixed ? largestForSpeed() : largest();
         if (largerMayBeBetter && !ofCost && sizes_[leader] < most) add(std::min(2 * sizes_[leader], most));

@@ -137,14 +137,30 @@ ExaminedRun examinedRun(const PlanSubject& subject, const RunMeasures& measures)
     return examined;
 }
 
-// A link's load is only a floor, because tasks also wait for their turn on it. 0 where sharing would take long to simulate.
-double timeOnSharedLinks(const Run& run, RunControl& control) {
+// A link's load is only a floor, because tasks also wait for their turn on it. Null where sharing would take long to simulate.
+RunPtr runOnSharedLinks(const Run& run, RecordDetail detail, Baseline baseline, RunControl& control) {
     constexpr std::uint64_t kMaxSharedTransfers = 5000;
-    if (run.totals.transfers > kMaxSharedTransfers) return 0;
+    if (run.totals.transfers > kMaxSharedTransfers) return nullptr;
     auto shared = std::make_shared<Scenario>(*run.scenario);
     shared->file.network = Spec{"max-min", {}};
-    const Result<RunPtr> again = simulate(shared, control, {}, RecordDetail::none, Baseline::skipped);
-    return again && (*again)->complete() ? (*again)->totals.lastCommit.seconds() : 0;
+    const Result<RunPtr> again = simulate(shared, control, {}, detail, baseline);
+    return again && (*again)->complete() ? *again : nullptr;
+}
+
+// Where shared links delay the run, its metrics are those of the run that shares them. The cost is scaled by the time instead.
+void shareLinks(TriedRun& tried, const Run& run, const std::vector<std::string>& names, RunControl& control) {
+    RunSample& sample = tried.sample;
+    RecordDetail detail = RecordDetail::none;
+    for (const std::string& name : names) detail = std::min(detail, detailToMeasure(*run.scenario, name));
+    const RunPtr shared = runOnSharedLinks(run, detail, baselineFor(names), control);
+    const double link = sample.bounds.link.seconds, time = std::max(link, shared ? shared->totals.lastCommit.seconds() : 0);
+    if (link <= sample.makespan && time <= 1.01 * sample.makespan) return;
+    sample.bounds.sharedTime = time;
+    if (shared == nullptr) return;
+    TriedRun other;
+    readMeasuresInto(other, RunMeasures(*shared), names);
+    for (std::size_t i = 0; i < names.size(); ++i)
+        if (!PlanMeasure{names[i]}.isCost() && !std::isnan(other.sample.values[i])) sample.values[i] = other.sample.values[i];
 }
 
 // Learning a log has simulated it on today's cluster already.
@@ -188,11 +204,8 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
     if (loadsLinks && detail != RecordDetail::full) return tryRun(subject, resolved, names, control, loadsLinks);
     readMeasuresInto(tried, measures, names);
     tried.sample.bounds = boundsOf(measures, subject);
-    if (const double link = tried.sample.bounds.link.seconds;
-        link > std::min(tried.sample.makespan, noticeableLinkTime(run, subject)))
-        if (const double time = std::max(link, timeOnSharedLinks(run, control));
-            link > tried.sample.makespan || time > 1.01 * tried.sample.makespan)
-            tried.sample.bounds.sharedTime = time;
+    if (tried.sample.bounds.link.seconds > std::min(tried.sample.makespan, noticeableLinkTime(run, subject)))
+        shareLinks(tried, run, names, control);
     tried.sample.steadyValues = steadyStateOf(*scenario, tried.sample.bounds, names, tried.sample.values);
     if ((subject.isLongLog() || subject.isCostly()) && run.detail <= detailForShortcomings(*scenario))
         tried.examined = examinedRun(subject, measures);

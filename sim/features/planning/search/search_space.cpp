@@ -367,6 +367,11 @@ bool PlanQuestion::choosesKinds() const {
            ranges::count(axes, kClusterAdd, &Axis::path) == 0;
 }
 
+bool PlanQuestion::keepsTodaysNodes() const {
+    return choosesKinds() && subject->isJobQueue && !(objective && objective->name == "nodes") &&
+           ranges::none_of(goals, [](const PlanGoal& goal) { return goal.wantsBusyCores(); });
+}
+
 PlanPoint PlanQuestion::pointWith(const PlanPoint& varied) const { return changedPoint(settings, varied); }
 
 const PlanGoal* PlanQuestion::timeGoal() const {

@@ -71,6 +71,8 @@ struct PlanQuestion {
     // The size of a mixed cluster is varied. If jobs wait in it, the last of `observed` is the mean wait of those that the goals
     // are for.
     [[nodiscard]] bool choosesKinds() const;
+    // A queue on several kinds of nodes loses none of them, unless the question asks for fewer or for busier nodes.
+    [[nodiscard]] bool keepsTodaysNodes() const;
     // 0 if no goal is about the metric.
     [[nodiscard]] double limitOn(const PlanMeasure& measure) const {
         for (const PlanGoal& goal : goals)

@@ -112,12 +112,13 @@ double periodToKeepUp(const RunMeasures& measures, const PlanSubject& subject) {
     if (!subject.isSteadyLoad || scenario.system != nullptr || run.totals.commits < tasks || subject.killedJobs > 0) return 0;
     const double period = loadPeriodOf(measures).value_or(0);
     if (scenario.work.kind == WorkKind::requests) return period;
-    if (subject.recordedStretch > 0) return period * subject.recordedStretch;
+    const double recorded = period * subject.recordedStretch;
+    if (recorded > 0 && serverCount(scenario) >= subject.cluster.nodes) return recorded;
     if (!hasOneSource(scenario.file)) return 0;  // a batch beside a steady load comes once
     double runTime = 0;
     for (const Time time : fastestTimes(*scenario.graph, *scenario.platform))
         runTime += time.seconds() / static_cast<double>(tasks);
-    return period >= kRunTimesOfLastingLoad * runTime ? period + runTime : 0;
+    return period >= kRunTimesOfLastingLoad * runTime ? std::min(period + runTime, recorded > 0 ? recorded : HUGE_VAL) : recorded;
 }
 
 // The waits of jobs of one width that are served in order. In M/M/c, a job waits with Erlang's probability C, and then for an
@@ -314,9 +315,13 @@ LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal
         return statistic ? statistic->quantity <= TaskQuantity::response
                          : goal.measure.isCost() || goal.measure.name == "nodes" || goal.measure.name == "utilisation";
     };
-    if (const ArrivalProcess& jobs = arrivals.front();
-        hasOneSource(scenario.file) && isServedInOrder(scenario, jobs) && jobs.burstiness == 1 && jobs.cycle == 0 &&
-        scenario.file.failures == FailurePlan{} && !scenario.file.autoscaling.rule && ranges::all_of(goals, hasFormula))
+    // A sample of only a few run times hardly waits, so the formula decides even where it is not exact. In a longer one, luck
+    // would.
+    const ArrivalProcess& first = arrivals.front();
+    const bool isBrief = 2 * static_cast<double>(subject.tasks) * first.gap < kRunTimes * first.work / subject.cluster.speed;
+    if (hasOneSource(scenario.file) && isServedInOrder(scenario, first) && (isBrief || isErlangQueue(scenario)) &&
+        first.burstiness == 1 && first.cycle == 0 && scenario.file.failures == FailurePlan{} && !scenario.file.autoscaling.rule &&
+        ranges::all_of(goals, hasFormula))
         return {};
     double rate = 0, span = 0;
     for (const ArrivalProcess& jobs : arrivals) {

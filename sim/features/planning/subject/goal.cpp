@@ -131,6 +131,8 @@ Result<PlanMeasure> simulatedMeasureOf(std::string_view typed, const PlanSubject
     if (const std::size_t at = lowerCase(word).find("latency"); at != std::string::npos && !subject.file->system)
         if (const std::string response = std::string(word).replace(at, 7, "response"); parseTaskStatistic(response))
             return PlanMeasure{response, MeasureUnit::seconds};
+    if (countsInstances(subject) && lowerCase(word).starts_with("spike"))
+        return failure("the service has no metric '%1'; 'spikeP99' needs a stated spike", {word.substr(0, 80)});
     std::vector<std::string> known = measureNames();
     known.insert(known.end(), {"end", kPlanCost});
     for (const auto& [name, unit] : subject.partUnits) known.push_back(name);

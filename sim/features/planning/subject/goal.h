@@ -37,6 +37,7 @@ struct PlanGoal {
     [[nodiscard]] bool isMetBy(double value) const;
     [[nodiscard]] bool wantsLess() const { return relation <= GoalRelation::equal; }
     [[nodiscard]] bool isDeadline() const { return measure.isEnd() && relation <= GoalRelation::atMost; }
+    [[nodiscard]] bool wantsBusyCores() const { return measure.name == "utilisation" && !wantsLess(); }
     // Whether a run of this length must miss the goal.
     [[nodiscard]] bool endsBefore(double seconds) const { return measure.isEnd() && wantsLess() && limit < seconds; }
     friend bool operator==(const PlanGoal&, const PlanGoal&) = default;

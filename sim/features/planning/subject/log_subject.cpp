@@ -128,7 +128,7 @@ double equivalentNodes(const PlanSubject& subject, const PlanPoint& point, doubl
     const Assumptions::Demand& stated = std::get<FileReference>(subject.file->workload).assume.demand;
     const Assumptions::Demand demand{at("workload.assume.demand", stated.factor), at("workload.assume.growth", stated.growth),
                                      at("workload.assume.months", stated.months)};
-    const double cores = at(kClusterCores, at("platform.cores", subject.cluster.cores)) / subject.cluster.cores;
+    const double cores = coresAt(subject, point) / subject.cluster.cores;
     const double speed = quantityAt(point, kClusterSpeed, Dimension::speed, subject.cluster.speed) / kSpeedOfLogs;
     const double usable = at("usable", subject.file->batch.usable) / subject.file->batch.usable;
     return nodes * usable * cores * subject.record->speedup * (std::abs(speed - 1) > kMaxDifferenceOfCluster ? speed : 1) /
@@ -244,8 +244,7 @@ Prediction predictionAt(const PlanSubject& subject, const PlanPoint& point, doub
     // The sizes of a job's records are in nodes of today's cores.
     const double cores = std::max(1U, subject.cluster.cores);
     if (subject.record == nullptr || error.recordedNodes == 0)
-        return error.predict(
-            simulated, error.growth > 1 ? nodes * quantityAt(point, kClusterCores, Dimension::number, cores) / cores : nodes);
+        return error.predict(simulated, error.growth > 1 ? nodes * coresAt(subject, point) / cores : nodes);
     if (nodes >= error.recordedNodes || !subject.record->isFloor || !changesOnlySize(subject, point)) {
         // A change that does nothing in the simulation, such as more cores for jobs that lack GPUs, is not known to make room.
         return error.predict(simulated, simulated == error.replayed ? nodes : equivalentNodes(subject, point, nodes));

@@ -103,7 +103,7 @@ void readFiguresOfRun(PlanSubject& subject, const RunMeasures& measures) {
     subject.priced = !subject.file->billing.prices.empty() || systemPays(*subject.scenario);
     if (subject.priced) subject.currency = currencyOf(*subject.scenario);
     if (hasMeasuredTimes(*subject.file))
-        subject.errorOfEnd = {.factor = 1 + subject.file->of<MeasuredModel>().error, .least = subject.file->taskChanges.setup};
+        subject.errorOfEnd = {.factor = 1 + errorOfMeanTime(*subject.file), .least = subject.file->taskChanges.setup};
     subject.defaultGoals = defaultGoalsOf(measures);
     subject.isSteadyLoad = !subject.ofPeople && loadPeriodOf(measures).has_value();
     subject.isJobQueue = isPlannedByWaits(*subject.scenario);
@@ -188,9 +188,16 @@ Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& 
     return subject;
 }
 
+double recordedSpanOf(const PlanSubject& subject) {
+    const Scenario& scenario = *subject.scenario;
+    if (scenario.recordedMakespan) return *scenario.recordedMakespan;
+    const auto* log = std::get_if<FileReference>(&subject.file->workload);
+    return log != nullptr && scenario.recordedBegin ? subject.arrivalSpan * log->assume.demand.total() : 0;
+}
+
 std::optional<WallTime> recordEndOf(const PlanSubject& subject) {
     const std::optional<WallTime> begins = subject.scenario->begins();
-    return begins && begins->dated ? std::optional(begins->plus(subject.scenario->recordedMakespan.value_or(0))) : std::nullopt;
+    return begins && begins->dated ? std::optional(begins->plus(recordedSpanOf(subject))) : std::nullopt;
 }
 
 bool countsInstances(const PlanSubject& subject) {
@@ -207,6 +214,11 @@ std::string unpricedServerOf(const PlanSubject& subject) {
             node.cores > 0 && !node.person && !isClient[n] && scenario.tariff->priceOf(NodeId(n)) == nullptr)
             return node.name;
     return {};
+}
+
+double coresAt(const PlanSubject& subject, const PlanPoint& point) {
+    return quantityAt(point, kClusterCores, Dimension::number,
+                      quantityAt(point, "platform.cores", Dimension::number, std::max(1U, subject.cluster.cores)));
 }
 
 double leastNodesFor(const PlanSubject& subject, double cores) {

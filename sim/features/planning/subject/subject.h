@@ -92,12 +92,16 @@ Result<PlanSubject> planSubjectOf(const std::shared_ptr<const ScenarioFile>& fil
 Result<PlanSubject> planSubjectOfRun(const std::shared_ptr<const ScenarioFile>& file, const RunPtr& run,
                                      const std::shared_ptr<ImportCache>& imports);
 
+// The s until its record ends, or until the last arrival if a dated log states no end; else 0.
+double recordedSpanOf(const PlanSubject& subject);
 // The date at which its record ends, or else at which it begins; none if it has no date.
 std::optional<WallTime> recordEndOf(const PlanSubject& subject);
 // Whether each node is an instance of a service.
 bool countsInstances(const PlanSubject& subject);
 // The first node that computes and that the scenario's prices leave out, if they price nodes at all; else empty.
 std::string unpricedServerOf(const PlanSubject& subject);
+// The cores of a node in that configuration.
+double coresAt(const PlanSubject& subject, const PlanPoint& point);
 // The least number of nodes with `cores` each on which the widest job is not cut down.
 double leastNodesFor(const PlanSubject& subject, double cores);
 // Chosen by the time over which jobs arrive, else by the hour at which the work begins.

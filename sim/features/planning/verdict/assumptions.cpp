@@ -186,7 +186,9 @@ struct LiftedCause {
 bool goalsExcludeEachOther(const PlanResult& result) {
     for (std::size_t goal = 0; goal < result.question.goals.size(); ++goal)
         if (ranges::none_of(result.outcomes, [&](const PlanOutcome& cell) {
-                return cell.runs > 0 && reachesShare(cell.goals[goal].met, cell.runs, result.question.share);
+                return cell.runs > 0 &&
+                       (!cell.isOverloaded || !result.question.goals[goal].measure.name.starts_with("system.")) &&
+                       reachesShare(cell.goals[goal].met, cell.runs, result.question.share);
             }))
             return false;
     return result.question.goals.size() > 1;

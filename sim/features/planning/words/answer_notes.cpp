@@ -34,8 +34,7 @@ constexpr Text kRecordedUtilisation(
     "The log records a utilisation of %1 where its replay gives %2, and the plan does not correct that.");
 constexpr Text kIdleCores("The utilisation counts cores, and no step computes on one, so it is 0; state that a step 'computes'.");
 constexpr Text kFewerNotTried("Fewer nodes were not tried.");
-constexpr Text kNoNodesRemoved(
-    "This cluster has nodes of several kinds, so none were taken away%hint{; --vary nodes=… tries that}.");
+constexpr Text kPriceOfNode("The price is taken to be that of one node with %1 cores for an hour.");
 constexpr Text kInstancesNotSought(
     "The number of instances was not searched, so fewer may be enough%hint{; add --vary nodes=… to search it}.");
 constexpr Text kMoreNotTried("More nodes were not tried, and may be faster still.");
@@ -140,7 +139,9 @@ Message recordedUtilisationSentence(const PlanQuestion& question) {
     const std::optional<PastComparison> past =
         isAsked && question.subject->run ? compareWithPast(*question.subject->run) : std::nullopt;
     if (!past || std::abs(past->simulatedUtilisation - past->recordedUtilisation) < kNotableGap) return {};
-    return {kRecordedUtilisation, {percentPhrase(past->recordedUtilisation), percentPhrase(past->simulatedUtilisation)}};
+    return {kRecordedUtilisation,
+            {Message(kInPercent, {formatNumber(100 * past->recordedUtilisation, 3)}),
+             Message(kInPercent, {formatNumber(100 * past->simulatedUtilisation, 3)})}};
 }
 
 // Which runs and sizes the search has left out.
@@ -155,13 +156,10 @@ void addNotesOnSearch(const PlanResult& result, Messages& notes) {
     if (const Axis* size = question.sizeAxis();
         size != nullptr && answer.enough && !result.rival && (!question.growsSizes || result.isCutShort)) {
         const auto axis = static_cast<std::size_t>(size - question.axes.data());
-        const double cores = quantityAt(answer.point, kClusterCores, Dimension::number, subject.cluster.cores);
+        const double cores = coresAt(subject, answer.point);
         if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, cores))
             notes.emplace_back(kFewerNotTried);
     }
-    if (question.growsSizes && question.choosesKinds() && subject.isJobQueue && answer.enough &&
-        answer.nodes == subject.cluster.nodes && question.objective && question.objective->name == "nodes")
-        notes.emplace_back(kNoNodesRemoved);
     const auto setsInstances = [](const Axis& axis) { return isPathOfSize(axis.path) || axis.path.ends_with("instances"); };
     if (countsInstances(subject) && answer.enough && !question.axes.empty() && ranges::none_of(question.axes, setsInstances))
         notes.emplace_back(kInstancesNotSought);
@@ -203,6 +201,9 @@ Messages notesOnAnswer(const PlanResult& result) {
     if (const auto cores = ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
         notes.push_back(Message("A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2",
                                 {cores->value, settingNumber(cores->value) == subject.leastCores}));
+    if (subject.scenario->report.replay && question.price > 0 && !question.byPrices && !question.currency.empty() &&
+        coresAt(subject, answer.point) > 1)
+        notes.push_back({kPriceOfNode, {formatNumber(coresAt(subject, answer.point))}});
     const auto namesExample = [](const Setting& each) { return each.path == "prices" && each.value.starts_with("example:"); };
     if (question.byPrices && (usesExamples(*subject.scenario) || ranges::any_of(answer.point, namesExample)))
         notes.push_back(Message("The prices are examples."));
@@ -237,8 +238,8 @@ Messages notesOnAnswer(const PlanResult& result) {
 
 bool mayChangeDecision(const Message& note, const PlanResult& result) {
     return note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) || note.is(kNeverRepaired) ||
-           note.is(kKeepsFirstNodes) || note.is(kNoNodesRemoved) || note.is(kInstancesNotSought) ||
-           note.is(kRecordedUtilisation) || note.is(kIdleCores) || (note.is(kFewerNotTried) && result.isCutShort);
+           note.is(kKeepsFirstNodes) || note.is(kPriceOfNode) || note.is(kInstancesNotSought) || note.is(kRecordedUtilisation) ||
+           note.is(kIdleCores) || (note.is(kFewerNotTried) && result.isCutShort);
 }
 
 }  // namespace loom

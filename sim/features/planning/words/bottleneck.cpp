@@ -191,7 +191,7 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
         case LimitKind::budget:
             return Message("The budget is the limit: every size that is enough for the work costs more.");
         case LimitKind::overload:
-            return {};  // the sentence on the nearest configuration names it
+            return workAloneSentence(question);  // the sentence on the nearest configuration names the overload
         case LimitKind::transfer:
             return Message("The limit is a link: %1.", {transferClause(result.usualRun.link)});
         case LimitKind::nodes:
@@ -237,6 +237,9 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
             "More instances would not help%select{|: a service ends only after its last request, and 'duration' says for how "
             "long requests arrive}1.",
             {question.limitsEnd() && question.subject->isSteadyLoad});
+    if (question.variesOnlyNodes() &&
+        ranges::any_of(question.goals, [&](const PlanGoal& goal) { return goal.endsBefore(question.subject->longestChain); }))
+        return chainSentence(question);
     return Message(
         "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone "
         "or together%select{|; another scheduler may help}1.",

@@ -74,8 +74,7 @@ Message nearMissPhrase(const PlanQuestion& question, const PlanOutcome& cell) {
 
 bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {
     const PlanSubject& subject = *question.subject;
-    return isBestCase(*subject.scenario,
-                      cell.nodes * quantityAt(cell.point, kClusterCores, Dimension::number, subject.cluster.cores));
+    return isBestCase(*subject.scenario, cell.nodes * coresAt(subject, cell.point));
 }
 
 Message singleRunSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal, const std::string& figure) {

@@ -112,7 +112,7 @@ Message slowerServiceSentence(const PlanResult& result, double workers) {
     const PlanOutcome& answer = result.answer();
     const std::string* rate = std::get<Spec>(file.workload).find("rate");
     const Result<double> time = parseQuantity(file.of<MeasuredModel>().work, Dimension::time);
-    const double error = file.of<MeasuredModel>().error;
+    const double error = errorOfMeanTime(file);
     if (rate == nullptr || !time || error == 0 || !answer.enough) return {};
     const double needed = std::floor(quantityAt(answer.point, "workload.rate", Dimension::number, settingNumber(*rate)) * *time *
                                      (1 + error) / workers) +
@@ -252,10 +252,12 @@ Message assumedClusterSentence(const PlanSubject& subject) {
     if (const TaskContention::Record record = recordBeside(*subject.scenario);
         record.time > 0 && subject.scenario->report.isOfOneRun())
         return Message(
-            "The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here; tasks are assumed to take as long on any "
+            "The recorded run took %1 on %2 %plural{core|cores}2, and takes %3 here%select{| before the correction}5; tasks are "
+            "assumed to take as long on any "
             "number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4",
             {formatDuration(record.time), record.cores, formatDuration(subject.makespan, 3, record.time),
-             subject.cluster.workersAreCores()});
+             subject.cluster.workersAreCores(),
+             ranges::any_of(subject.errorOfEnd.ratios, [](const RecordedRatio& each) { return each.ratio > 1; })});
     if (subject.statesCluster) return {};
     return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
                    {subject.cluster.nodes, subject.cores});

@@ -178,7 +178,7 @@ Message sourceOfLoad(const PlanSubject& subject) {
             ? Message(subject.isJobQueue ? Text("%1 %plural{job|jobs}1") : Text("%1 %plural{task|tasks}1", "plan"),
                       {subject.tasks})
             : Message(),
-        isDated ? Message("recorded from %1 to %2", {dayOf(0), dayOf(scenario.recordedMakespan.value_or(0))}) : Message()};
+        isDated ? Message("recorded from %1 to %2", {dayOf(0), dayOf(recordedSpanOf(subject))}) : Message()};
     const PriceList* prices = scenario.tariff && scenario.tariff->prices ? &*scenario.tariff->prices : nullptr;
     return joinSentences(
         {Message("Data: %1.", {joinMessages(parts, Text("%1, %2", "list"))}),
