@@ -110,6 +110,8 @@
   <translation>（根为进程 %1）</translation></message>
 <message><source> with tag %1</source>
   <translation>（标签 %1）</translation></message>
+<message><source> with the assumed dependencies, or %1 if the tasks are independent</source>
+  <translation>（按假设的依赖），如果任务相互独立则为 %1</translation></message>
 <message><source> within %1</source>
   <translation>（%1 内）</translation></message>
 <message><source>"rented" lets a scheduler of tasks choose the nodes, so it goes with no system, program or autoscaler</source>
@@ -3186,8 +3188,6 @@
   <translation>，而不是 '%1'</translation></message>
 <message><source>, o + α + nβ + o</source>
   <translation>，o + α + nβ + o</translation></message>
-<message><source>, or %1 if the tasks are independent</source>
-  <translation>，若任务相互独立则为 %1</translation></message>
 <message><source>, partition: '%1'</source>
   <translation>，分区 '%1'</translation></message>
 <message><source>, so perhaps less than the %1 % asked for</source>
@@ -4983,7 +4983,7 @@
 <message><source>Of them %1 %plural{is|are}1 model-labelled.</source>
   <translation>其中 %1 道为模型标注。</translation></message>
 <message><source>Of those that keep the deadline and the budget most often, %1 %plural{has|have}2 the best mean rank in %3.</source>
-  <translation>在最常满足截止时间和预算的调度器中，%1 的%3平均排名最好。</translation></message>
+  <translation>在最常满足截止时间和预算的调度器中，%1 的 %3 平均排名最好。</translation></message>
 <message><source>Offloading</source>
   <translation>计算卸载</translation></message>
 <message><source>On %1 workers an input takes %2 times as long as on one.</source>
@@ -13335,7 +13335,7 @@
 <message><source>repeats every</source>
   <translation>重复周期</translation></message>
 <message><source>replan() is never called without scheduler{replans = true}</source>
-  <translation>没有 scheduler{replans = true} 时，replan() 永远不会被调用</translation></message>
+  <translation>调度器未声明 scheduler{replans = true} 时，replan() 永远不会被调用</translation></message>
 <message><source>replayed</source><comment>events</comment>
   <translation>重放</translation></message>
 <message><source>replica</source>

@@ -149,8 +149,7 @@ bool isBestCase(const Scenario& scenario, double cores) {
     const std::optional<RecordedReplay>& replay = scenario.report.replay;
     if (!replay || replay->runs > 1 || (replay->hasTests && replay->cores == 1) || scenario.file.taskChanges.contention.cores > 0)
         return false;
-    // Dependencies that are assumed from the order of the record err on the slow side.
-    return !scenario.report.assumesDependencies() && cores / scenario.requestShare > coresOfRecordedNodes(*replay);
+    return cores / scenario.requestShare > coresOfRecordedNodes(*replay);
 }
 
 Result<JoinedRuns> joinRuns(ScenarioInput first, std::span<const std::string> others, const Overrides& overrides,

@@ -299,7 +299,7 @@ Message analysisHeadline(const RunAnalysis& analysis) {
     time += recordedClause(analysis);
     if (const std::optional<double> other = analysis.own.timeIfIndependent;
         other && analysis.timeText(*other) != analysis.timeText(analysis.own.time))
-        time += Message(", or %1 if the tasks are independent", {analysis.timeText(*other)});
+        time += Message(" with the assumed dependencies, or %1 if the tasks are independent", {analysis.timeText(*other)});
     if (const std::optional<double> better = analysis.timeIfRescheduled)
         return Message("On %1, the run takes %2; its schedule limits it, as another takes %3.",
                        {workers, time, analysis.timeText(*better)});

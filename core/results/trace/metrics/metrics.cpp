@@ -395,7 +395,7 @@ Metrics computeMetrics(const Run& run, std::optional<ResponseTimes>& responses) 
     metrics.efficiency = metrics.speedup / platform.totalSlots();
     if (metrics.criticalPathSeconds > 0) metrics.slr = metrics.makespan / metrics.criticalPathSeconds;
     // Dropping tasks can end a run before its critical path, which then bounds nothing.
-    if (run.complete() && run.scenario->system == nullptr && (!run.scenario->work.arrives || run.scenario->work.isQueue()) && metrics.committed < metrics.tasks &&
+    if (run.complete() && run.scenario->system == nullptr && (!run.scenario->work.arrives || run.scenario->work.kind == WorkKind::jobs) && metrics.committed < metrics.tasks &&
         metrics.makespan < metrics.criticalPathSeconds)
         metrics.slr = std::numeric_limits<double>::quiet_NaN();
     return metrics;

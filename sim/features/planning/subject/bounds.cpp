@@ -113,7 +113,7 @@ double periodToKeepUp(const RunMeasures& measures, const PlanSubject& subject) {
     const double period = loadPeriodOf(measures).value_or(0);
     if (scenario.work.kind == WorkKind::requests) return period;
     const double recorded = period * subject.recordedStretch;
-    if (recorded > 0 && serverCount(scenario) >= subject.cluster.nodes) return recorded;
+    if (recorded > 0 && scenario.platform->totalCores() >= subject.scenario->platform->totalCores()) return recorded;
     if (!hasOneSource(scenario.file)) return 0;  // a batch beside a steady load comes once
     double runTime = 0;
     for (const Time time : fastestTimes(*scenario.graph, *scenario.platform))
