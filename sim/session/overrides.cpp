@@ -316,17 +316,19 @@ Status applySettings(const Overrides& overrides, ScenarioFile& file, const Calle
     Result<ScenarioFile> changed = variation.with(settings);
     const std::string typed = std::string(kFailPath) + "=";
     // A failure may name a node of the whole cluster that a smaller one lacks. Nodes that are chosen are chosen after it.
+    bool movesFailures = size != settings.end() && changed && !overrides.sets(kFailPath) && !overrides.sets("failures") &&
+                         changed->failures.crashes != file.failures.crashes;
     const bool choosesNodes = overrides.sets(kFailPath) && ranges::count(settings, kClusterAdd, &Setting::path) > 0;
     if (size != settings.end() && (changed ? choosesNodes : changed.error().place.starts_with(typed))) {
         std::vector<Setting> before = settings, after = settings;
         ranges::erase_if(before, isClusterSetting);
         ranges::erase_if(after, [](const Setting& each) { return !isClusterSetting(each); });
         if (const Result<ScenarioFile> whole = variation.with(before)) {
-            if (!changed)
-                caller.warn(Message("this size lacks what a failure names, so it happens to other nodes or is left out"));
+            movesFailures = !changed;
             changed = ScenarioVariation(*whole).with(after);
         }
     }
+    if (movesFailures) caller.warn(kFailuresOfOtherSize);
     if (!changed && changed.error().place.starts_with(typed))
         return caller.blame("fail", Message("'%1': %2", {changed.error().place.substr(typed.size()), changed.error().cause}));
     if (!changed && overrides.sets(kLimitsPath) && !changed.error().file.empty()) return changed.error();

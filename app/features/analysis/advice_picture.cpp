@@ -243,8 +243,8 @@ std::vector<picture::Rect> drawAdvice(picture::Drawing& out, const RunAnalysis& 
         places.push_back(rows.takeTop(pitch).inset(0, 0.1 * line));
         drawChange(out, places.back(), change, analysis.own.time);
     }
-    if (const Message kept = keptNodesSentence(analysis); !kept.empty())
-        out.text(room.takeBottom(std::min(room.h, 1.2 * line)), kept, {picture::Ink::muted});
+    for (const Message& note : {movedFailuresSentence(analysis), keptNodesSentence(analysis)})
+        if (!note.empty()) out.text(room.takeBottom(std::min(room.h, 1.2 * line)), note, {picture::Ink::muted});
     for (const picture::Rect& place : WorkerChart(out, analysis, room).draw()) places.push_back(place);
     places.resize(analysis.changes.size() + analysis.curve.size() - 1);
     return places;

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/ranges.h"
 #include "core/base/units.h"
 #include "core/model/platform/slow_links.h"
 #include "core/results/causes/schedule_facts.h"
@@ -33,12 +34,19 @@ LinkId bottleneckOf(const ScheduleFacts& worse, const ChainStep& step) {
 }
 
 // Its kind is none unless the step's inputs have mostly waited for the end of a cut or a partition.
-GapCause causeInCut(const ScheduleFacts& worse, const ChainStep& step) {
+// An outage that holds the better run up about as long is no cause.
+GapCause causeInCut(const ScheduleFacts& worse, const ScheduleFacts& better, const ChainStep& step) {
     const Time begin = step.moved - step.moving;
     for (const Outage& outage : outagesOf(*worse.run.scenario, step.moved).outages) {
         const bool isCut = outage.kind == Outage::Kind::cut;
         if ((!isCut && outage.kind != Outage::Kind::partition) || outage.end > step.moved || outage.end <= begin) continue;
-        if (const Time from = std::max(begin, outage.begin); 2 * (outage.end - from).seconds() >= step.moving.seconds())
+        const Stretch held{std::max(begin, outage.begin), outage.end};
+        const bool isShared = better.run.scenario->file.failures == worse.run.scenario->file.failures &&
+                              ranges::any_of(better.chain, [&](const ChainStep& other) {
+                                  return other.moved >= held.end &&
+                                         2 * overlapOf({held}, {other.moved - other.moving, other.moved}) > held.seconds();
+                              });
+        if (!isShared && 2 * held.seconds() >= step.moving.seconds())
             return {GapCause::Kind::slowLink,
                     Message("%1 waits %2 for data, because %select{the network is partitioned|%4 is cut}3 for %5",
                             {worse.nameOf(step.task), formatDuration(step.moving.seconds()), isCut, outage.name,
@@ -59,7 +67,14 @@ Suspect suspectInLinks(const ScheduleFacts& worse, const ScheduleFacts& better) 
     const Platform& platform = worse.platform;
     // A wait that also delays the end of the better run, or for which a node idles there too, is no difference.
     std::map<TaskId, Time> shared;
-    for (const ChainStep& step : better.chain) shared[step.task] += step.moving;
+    for (const ChainStep& step : better.chain) {
+        // The transfers before a retry count as recovery on the chain.
+        const ScheduledTask& own = better.tasks[step.task.index()];
+        const bool isLast = step.end == own.finish;
+        if (!isLast && step.moving == Time::zero()) continue;  // its last attempt may have waited off the chain
+        shared[step.task] +=
+            isLast && step.cause == ChainCause::retry ? std::min(step.gap, own.fetchEnd - own.fetchBegin) : step.moving;
+    }
     const auto longerBy = [&](const ChainStep& step) {
         const auto onChain = shared.find(worse.counterpart(step.task));
         const ScheduledTask* other = worse.runIn(better, step.task);
@@ -79,8 +94,12 @@ Suspect suspectInLinks(const ScheduleFacts& worse, const ScheduleFacts& better) 
         if (longerBy(step).seconds() > 1e-3 * step.moving.seconds() && (!isSlow || bottleneckOf(worse, step) == link))
             std::tie(count, moving) = std::pair(count + 1, moving + step.moving);
     }
-    const double seconds = count > 0 ? std::min(excess, longer.seconds()) : 0;
-    if (GapCause cut = causeInCut(worse, longest); cut.kind != GapCause::Kind::none) return {seconds, std::move(cut)};
+    // Without any wait, the busiest node would still have its work to do.
+    double busiest = 0;
+    for (std::size_t n = 0; n < worse.nodes.size(); ++n)
+        if (platform.computes(NodeId(n))) busiest = std::max(busiest, worse.busyTimeOf(NodeId(n)));
+    const double seconds = count > 0 ? std::min({excess, longer.seconds(), worse.run.totals.lastCommit.seconds() - busiest}) : 0;
+    if (GapCause cut = causeInCut(worse, better, longest); cut.kind != GapCause::Kind::none) return {seconds, std::move(cut)};
     return {seconds,
             {GapCause::Kind::slowLink,
              Message("%1 %plural{waits %3|wait %3 in all}2 for data over %select{%5 links|the slow link %6}4",

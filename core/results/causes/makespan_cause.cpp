@@ -189,7 +189,7 @@ private:
     // idles here while tasks wait, though these need not be on the critical path.
     [[nodiscard]] GapCause unusedNode() const {
         const NodeId last = worse_.chain.back().node;
-        const double work = worse_.nodes[last.index()].busy / worse_.platform.node(last).cores;
+        const double work = worse_.busyTimeOf(last);
         if (3 * (worse_.run.totals.lastCommit.seconds() - work) > gap()) return {};
         double longest = gap() / 3;
         std::optional<std::pair<NodeId, Stretch>> found;

@@ -39,7 +39,7 @@ GapCause causeInShares(const ScheduleFacts& worse, const ScheduleFacts& better, 
                        const Stretch& stretch) {
     const auto workOf = [&](NodeId node) {
         const NodeId other = worse.counterpart(node);
-        return insteadOf(worse.nodes[node.index()].busy, other.valid() ? better.nodes[other.index()].busy : 0);
+        return insteadOf(worse.busyTimeOf(node), other.valid() ? better.busyTimeOf(other) : 0);
     };
     return {GapCause::Kind::idleNode,
             Message("%1 computes for %2, and %3 for %4",

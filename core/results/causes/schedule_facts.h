@@ -41,6 +41,8 @@ struct ScheduleFacts : RunFacts {
 
     // The s that the whole cluster needs for so many core-seconds of a node.
     [[nodiscard]] double shareOf(NodeId node, double work) const { return work * platform.node(node).speed / capacity; }
+    // The s for which a node's work would fill all its cores.
+    [[nodiscard]] double busyTimeOf(NodeId node) const { return nodes[node.index()].busy / platform.node(node).cores; }
     [[nodiscard]] double waitOf(TaskId id) const {
         const ScheduledTask& task = tasks[id.index()];
         return (task.start - task.ready - (task.fetchEnd - task.fetchBegin)).seconds();

@@ -25,6 +25,8 @@ std::vector<Setting> settingsOfSize(const ScenarioFile& file, const MeasuredClus
 Message keptNodesPhrase(const Platform& before, const ScenarioFile& resized);
 // For answers with several sizes, of which some have other failures than the whole cluster.
 inline constexpr Text kMovedFailures("Where a smaller size lacks a node that fails, another fails in its place.");
+// The warning for one such size.
+inline constexpr Text kFailuresOfOtherSize("this size lacks what a failure names, so it happens to other nodes or is left out");
 // For several sizes with such phrases: "1 node: n2. 2 nodes: n1 and n2." Empty if all of them are.
 Message keptNodesSentence(const std::vector<std::pair<std::uint32_t, Message>>& sizes);
 

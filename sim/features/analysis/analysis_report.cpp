@@ -79,8 +79,7 @@ ReportSection workersSection(const RunAnalysis& analysis) {
     if (!kept.empty() && isBuilt) section.line(Message("This platform keeps its first nodes, which need not be the fastest."));
     if (!isBuilt && analysis.curve.back().workers > analysis.own.workers && nodeKindsOf(*scenario.platform, true).size() > 1)
         section.line(Message("Larger sizes add copies of the present %1 nodes in turn.", {analysis.own.workers}));
-    if (ranges::any_of(analysis.curve, [](const WorkerPoint& point) { return point.movesFailures; }))
-        section.line(kMovedFailures);
+    section.line(movedFailuresSentence(analysis));
     section.line(enoughWorkersSentence(analysis));
     section.data["enoughWorkers"] = analysis.enough ? analysis.enough->workers : ReportValue();
     section.data["leastTime"] = analysis.leastTime;
@@ -212,6 +211,10 @@ Message keptNodesSentence(const RunAnalysis& analysis) {
     sizes.reserve(analysis.curve.size());
     for (const WorkerPoint& point : analysis.curve) sizes.emplace_back(point.workers, point.keptNodes);
     return keptNodesSentence(sizes);
+}
+
+Message movedFailuresSentence(const RunAnalysis& analysis) {
+    return ranges::any_of(analysis.curve, &WorkerPoint::movesFailures) ? kMovedFailures : Message();
 }
 
 Message enoughWorkersSentence(const RunAnalysis& analysis) {

@@ -25,6 +25,8 @@ Message rangeText(const RunAnalysis& analysis, const WorkerPoint& point);
 Message limitCaption(const RunAnalysis& analysis);
 // Which nodes the smaller sizes of the curve have. Empty where the nodes are alike.
 Message keptNodesSentence(const RunAnalysis& analysis);
+// Empty unless a size of the curve has a crash on another node than the stated one.
+Message movedFailuresSentence(const RunAnalysis& analysis);
 // The number of workers beyond which more hardly help.
 Message enoughWorkersSentence(const RunAnalysis& analysis);
 

@@ -41,6 +41,7 @@ std::map<double, ScenarioFile> variantsAlong(const Scenario& scenario, CurveAxis
     if (!measured) return variants;
     const ClusterMeasures* cluster = &measured->measures;
     std::vector<std::pair<std::uint32_t, Message>> kept;
+    Message moved;
     const auto add = [&](double x, const std::string& tick, const Setting& setting) {
         ScenarioFile varied =
             axis == CurveAxis::load && !hasScalableArrivals(scenario) ? applyWhatIf(file, {.costFactor = x}) : file;
@@ -48,6 +49,7 @@ std::map<double, ScenarioFile> variantsAlong(const Scenario& scenario, CurveAxis
             isSizeSetting(setting) ? settingsOfSize(file, *measured, setting) : std::vector{setting};
         if (isClusterSetting(setting) && x != chart.now && !applyClusterSettings(varied, settings, &*measured)) return;
         if (isSizeSetting(setting)) kept.emplace_back(static_cast<std::uint32_t>(x), keptNodesPhrase(measured->platform, varied));
+        if (isSizeSetting(setting) && varied.failures.crashes != file.failures.crashes) moved = kMovedFailures;
         variants.emplace(x, std::move(varied));
         chart.ticks.emplace_back(x, tick);
     };
@@ -63,7 +65,7 @@ std::map<double, ScenarioFile> variantsAlong(const Scenario& scenario, CurveAxis
         if (axis == CurveAxis::load && (hasScalableArrivals(scenario) || whatIfLimits(file).costWhy == WhatIfLimits::Why::works))
             add(1 + place / 4.0, "×" + formatNumber(1 + place / 4.0), {});
     }
-    chart.note = keptNodesSentence(kept);
+    chart.note = joinSentences({moved, keptNodesSentence(kept)});
     return variants;
 }
 

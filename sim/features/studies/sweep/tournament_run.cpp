@@ -154,6 +154,9 @@ Status prepareTournament(Tournament& tournament, const std::string& version, con
             if (const Result<Platform> whole = resolvePlatform(own.platform, own.baseFolder, own.seed))
                 if (const Message kept = keptNodesPhrase(*whole, (*scenario)->file); !kept.empty())
                     warn(Message("%1: the nodes differ, and this size keeps %2", {question.caseName(c), kept}));
+        if (question.clusterOf(c).nodesFactor < 1 && !question.workflowOf(c).failures.crashes.empty() &&
+            (*scenario)->file.failures.crashes != question.workflowOf(c).failures.crashes)
+            warn(Message("%1: %2", {question.caseName(c), kFailuresOfOtherSize}));
         for (const Message& warning : withoutUsedSettings((*scenario)->warnings, question.schedulers.size(), build)) {
             // The setting may have an effect on another platform or network.
             const bool isOfCase = warning.tag() == MessageTag::unusedSetting && question.cases() > question.workflows.size();
