@@ -83,11 +83,24 @@ Message ReplayedRecord::misfitSentence() const {
         return Message(
             "The replay of the record takes %1 instead of %2: it leaves out the failed attempts and any time in a queue.",
             {formatDuration(replayed(), 3, recorded()), formatDuration(recorded())});
-    return Message(
+    const Message cause(
         "The replay of the record takes %1 instead of %2: %select{the run did more at once than is replayed|its tasks also "
         "waited "
         "for something that is not replayed, such as a queue}3.",
         {formatDuration(replayed(), 3, recorded()), formatDuration(recorded()), replayed() < recorded()});
+    return joinSentences({cause, replayed() < recorded() ? longestWaitSentence((recorded() - replayed()) / 2) : Message()});
+}
+
+Message ReplayedRecord::longestWaitSentence(double least) const {
+    const Scenario& scenario = *replay->scenario;
+    if (scenario.recorded == nullptr) return {};
+    const RecordedRun& run = *scenario.recorded;
+    TaskId task;
+    for (std::size_t i = 0; i < std::min({run.submit.size(), run.start.size(), scenario.graph->taskCount()}); ++i)
+        if (const double wait = run.start[i] - run.submit[i]; wait > least) std::tie(task, least) = std::pair(TaskId(i), wait);
+    return task.valid() ? Message("The longest recorded wait is that of %1, which was queued for %2.",
+                                  {std::string(scenario.graph->name(task)), formatDuration(least)})
+                        : Message();
 }
 
 Message misfitOfRecords(const Scenario& scenario, const ReplayedRecord& record) {

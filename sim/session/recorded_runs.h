@@ -24,6 +24,8 @@ struct ReplayedRecord {
     [[nodiscard]] bool refutesReplay() const;
     // Empty unless the two differ by more than 10 %.
     [[nodiscard]] Message misfitSentence() const;
+    // Names the task that was queued longest. Empty unless that wait exceeds `least` s.
+    [[nodiscard]] Message longestWaitSentence(double least) const;
 };
 
 // That of the scenario's one record, or the same for the runs from which its slowdown was learnt.

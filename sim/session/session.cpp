@@ -162,8 +162,7 @@ Result<MeasuredRun> simulateMeasured(const ScenarioPtr& scenario, RunControl& co
 }
 
 ScenarioPtr withoutAssumedDependencies(const Scenario& scenario) {
-    const std::optional<RecordedReplay>& replay = scenario.report.replay;
-    if (!replay || replay->missingDependencies.empty() || scenario.system != nullptr || scenario.graph->dataCount() > 0) return nullptr;
+    if (!scenario.report.assumesDependencies() || scenario.system != nullptr || scenario.graph->dataCount() > 0) return nullptr;
     GraphBuilder builder;
     for (std::size_t task = 0; task < scenario.graph->taskCount(); ++task) builder.addTask(attributesOf(*scenario.graph, TaskId(task)));
     return withGraph(scenario, std::move(*builder.build()));

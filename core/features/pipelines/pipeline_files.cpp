@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <cmath>
 #include <filesystem>
 #include <map>
 
@@ -114,6 +115,36 @@ private:
 
 }  // namespace
 
+// A job that stayed queued although a runner came free has waited for a runner to be made, or for other people's jobs, and not
+// for a worker of this run. So has one whose start follows no other's end. Returns 0 unless all jobs name their runners.
+static std::uint32_t runnersOfRun(const std::vector<PipelineTask>& tasks, const WorkloadDraft& draft, double resolution) {
+    constexpr double kLongestHandover = 30;  // s
+    std::set<std::string_view> runners;
+    std::set<double> starts, ends, unusedEnds;
+    for (std::uint32_t task = 0; task < tasks.size(); ++task) {
+        if (tasks[task].runner.empty() || !draft.recordOf(task).isTimed()) return 0;
+        runners.insert(tasks[task].runner);
+        starts.insert(draft.recordOf(task).start);
+        ends.insert(draft.recordOf(task).finish);
+    }
+    const auto hasWithin = [](const std::set<double>& times, double from, double to) {
+        const auto first = times.lower_bound(from);
+        return first != times.end() && *first <= to;
+    };
+    for (const double end : ends)
+        if (!hasWithin(starts, end - resolution, end + kLongestHandover)) unusedEnds.insert(end);
+    std::vector<WeightedInterval> running, held;
+    for (std::uint32_t task = 0; task < tasks.size(); ++task) {
+        const TaskRecord record = draft.recordOf(task);
+        const bool tookTurn = hasWithin(ends, record.start - kLongestHandover, record.start + resolution) &&
+                              !hasWithin(unusedEnds, record.submit, record.start);
+        running.push_back({record.start, record.earliestFinish(resolution)});
+        held.push_back({tookTurn ? record.start : std::fmin(record.submit, record.start), running.back().end});
+    }
+    const std::uint64_t workers = std::min<std::uint64_t>(runners.size(), greatestOverlap(held).weight);
+    return workers > greatestOverlap(running).weight ? static_cast<std::uint32_t>(workers) : 0;
+}
+
 Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>& tasks, WorkloadDraft& draft,
                       std::vector<RecordedUse> uses, double failedSeconds) {
     if (draft.failed()) return Done{};
@@ -133,6 +164,7 @@ Status replayPipeline(const PipelineTool& tool, const std::vector<PipelineTask>&
         replay.steps.insert(replay.steps.end(), tasks[task].steps.begin(), tasks[task].steps.end());
         if (!tasks[task].pool.empty()) pools[tasks[task].pool].tasks.emplace_back(task, tasks[task].poolSlots);
     }
+    if (runs.size() == 1) replay.workers = runnersOfRun(tasks, draft, tool.resolution);
     constexpr std::uint64_t kDefaultSlots = 128;  // Airflow's default_pool_task_slot_count
     for (auto& [name, pool] : pools)
         replay.pools.push_back({name, name == "default_pool" ? kDefaultSlots : 0, std::move(pool.tasks)});

@@ -30,6 +30,7 @@ struct PipelineTask {
     std::string pool = {};  // may be empty
     std::uint32_t poolSlots = 1;
     std::vector<RecordedStep> steps = {};
+    std::string runner = {};  // of a CI job; may be empty
 };
 
 // Gives the draft the dependencies of `tasks`, which are by task, and has it replay them.

@@ -108,6 +108,7 @@ public:
         });
         if (hasLabels) log_.separateQueues();
         for (LoggedJob& job : jobs_) {
+            if (hasLabels) tasks_[job.name].runner = job.machine;
             if (const std::string machine = std::exchange(job.machine, {}); areReused) log_.addHost(job, machine);
             if (hasLabels && queued_.contains(job.name))
                 log_.addPending(std::move(job));

@@ -31,6 +31,8 @@ constexpr double kHardlyLonger = 1.05;
 Bottleneck limitOf(const PathTimes& path, const Metrics& metrics) {
     if (path.beforeRelease > metrics.makespan / 2) return Bottleneck::outside;
     if (path.waitingForData > std::max(path.work, path.waitingForCore)) return Bottleneck::data;
+    // The path to the last task may be a short one that has mostly waited for a core. Its tasks then limit nothing.
+    if (path.waitingForCore > path.work && path.work < 0.9 * metrics.criticalPathSeconds) return Bottleneck::load;
     // A chain on one worker has equal bounds, up to rounding.
     return path.beforeRelease + metrics.areaBound > metrics.criticalPathSeconds * (1 + 1e-6) ? Bottleneck::load
                                                                                              : Bottleneck::path;
@@ -260,8 +262,7 @@ private:
     }
 
     Status addIndependentTimes() {
-        const std::optional<RecordedReplay>& replay = analysis_.run->scenario->report.replay;
-        if (!replay || replay->missingDependencies.empty()) return Done{};
+        if (!analysis_.run->scenario->report.assumesDependencies()) return Done{};
         std::vector<AnalysisVariants::Variant> all;
         all.reserve(analysis_.curve.size());
         for (const WorkerPoint& point : analysis_.curve) all.push_back({point.settings, true});

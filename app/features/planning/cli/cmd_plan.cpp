@@ -151,6 +151,10 @@ int runPlanCommand(PlanCommandOptions& options) {
         given.settings.insert(given.settings.begin(), std::string(kClusterAdd) + "=" + kSlowestNodes);
     if (!options.shards.empty() && !hasTests(**scenario))
         return reportError(Error{"--shards", {}, Message("the workload is no report of tests")});
+    // With a number of workers and no goal, the lists are for that number.
+    if (!options.shards.empty() && options.goals.empty() && options.deadline.empty() && options.vary.empty() &&
+        (*scenario)->file.plan.empty() && (input.overrides.sets(kClusterNodes) || input.overrides.sets(kClusterWorkers)))
+        options.vary = {"nodes=" + std::to_string((*scenario)->platform->nodeCount())};
     if (const Status keeping = checkKeeping(options, (*scenario)->file); !keeping) return reportError(keeping.error());
     const std::optional<int> status = firstAnswer(commandPlanners(), &CommandPlanner::planScenario, options, *scenario);
     return status ? *status : runClusterPlan(options, input, *scenario);
