@@ -7,6 +7,7 @@
 #include <numeric>
 #include <thread>
 
+#include "core/base/join.h"
 #include "core/base/os/process.h"
 #include "core/base/ranges.h"
 #include "core/base/rng.h"
@@ -66,6 +67,25 @@ TimeOverSize fitTimes(const std::vector<double>& allSizes, const std::vector<dou
     fit.variance = fit.slope * fit.slope * covarianceOf(allSizes, allSizes) + covarianceOf(residuals, residuals);
     fit.longest = std::ranges::max(times);
     return fit;
+}
+
+// A thousand quantiles of the times of all inputs, over their mean and in steps of 5 %: "0.87*995;29.6*5". Each is the time
+// that a quantile of the sizes explains, plus one of the sample's residuals.
+std::string distributionOfTimes(const TimeOverSize& fit, std::vector<double> allSizes, const std::vector<double>& sizes,
+                                const std::vector<double>& times) {
+    constexpr std::size_t kQuantiles = 1000, kStride = 617;  // they share no factor, so the stride mixes the residuals evenly
+    constexpr double kStep = 1.05;
+    std::ranges::sort(allSizes);
+    const double least = std::max(std::ranges::min(times), 1e-6);
+    std::map<long, std::size_t> counts;  // by the power of kStep
+    for (std::size_t i = 0; i < kQuantiles; ++i) {
+        const std::size_t run = i * kStride % kQuantiles * times.size() / kQuantiles;
+        const double time = times[run] + fit.slope * (allSizes[(2 * i + 1) * allSizes.size() / (2 * kQuantiles)] - sizes[run]);
+        ++counts[std::lround(std::log(std::max(least, time) / fit.mean) / std::log(kStep))];
+    }
+    return joinTexts(counts, ";", [&](const auto& each) {
+        return formatNumber(std::pow(kStep, each.first), 3) + "*" + std::to_string(each.second);
+    });
 }
 
 struct WorkerSlowdown {
@@ -216,7 +236,8 @@ ItemJob itemJobOf(const ItemSample& sample, ScenarioFile file) {
         .isBusy = isBusy,
         .longest = std::ceil(1e4 * longestRun) / 1e4,
         .failed = static_cast<std::uint32_t>(ranges::count(sample.together, true, &ItemRun::failed)),
-        .errorOfOthers = fit.errorOfOthers > 0 ? std::round(1000 * std::hypot(fit.errorOfOthers, noise)) / 1000 : 0};
+        .errorOfOthers = fit.errorOfOthers > 0 ? std::round(1000 * std::hypot(fit.errorOfOthers, noise)) / 1000 : 0,
+        .times = distributionOfTimes(fit, sample.sizes, sizes, slowdown.times)};
     // The workers of one computer slow each other, and further computers are taken not to.
     const double share = slowdown.factor ? (1 - 1 / *slowdown.factor) / (1 - 1.0 / sample.workers) : 0;
     if (share >= 0.001)

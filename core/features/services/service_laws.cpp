@@ -144,9 +144,10 @@ std::vector<ExpectedFigure> serviceLaws(const ServicePlan& plan) {
          Message("workers or cores of '%1' / the time for which a request holds one", {plan.job->tiers[limit.tier].name}),
          "Little 1961",
          {}}};
-    if (const double latency = plan.job->meanRate > 0 && plan.job->meanRate < limit.rate && plan.job->backlog == 0
-                                   ? meanLatencyByErlang(plan)
-                                   : HUGE_VAL;
+    if (const double latency =
+            plan.job->meanRate > 0 && plan.job->meanRate < limit.rate && plan.job->backlog == 0 && plan.job->shareAlone == 1
+                ? meanLatencyByErlang(plan)
+                : HUGE_VAL;
         std::isfinite(latency))
         all.push_back(
             {{"meanLatency", latency}, Text("own time + calls + Erlang's wait for a worker"), "Erlang 1917", erlangNote(plan)});

@@ -36,6 +36,9 @@ void describeMeasuredModel(Fields& f, MeasuredModel& measured) {
                 .since(kWithContention)
                 .quantity(own.errorOfOthers, Dimension::number, 0, 1e6);
             inner.key("longest", "the time of the longest of these inputs").since(kWithContention).seconds(own.longest, 0, 1e9);
+            inner.key("times", "the distribution of the times, from which the requests of 'plan --rate' draw theirs")
+                .since(kWithContention)
+                .text(own.times);
             inner.key("failed", "how many of them failed").since(kWithContention).whole(own.failed, 0, UINT32_MAX);
             inner.key("busy", "other programs kept the computer busy meanwhile").since(kWithContention).boolean(own.isBusy);
         });
@@ -81,6 +84,13 @@ double errorOfMeanTime(const ScenarioFile& file) {
                                                                         : std::max(measured.error, measured.errorOfOthers);
 }
 
+bool exceedsSlowedWorkers(const ScenarioFile& file, double cores) {
+    constexpr double kNotableShare = 0.1;
+    const TaskContention& contention = file.taskChanges.contention;
+    return contention.isPerNode && contention.most > 0 && cores > contention.most && !contention.steps.empty() &&
+           contention.steps.front().share > kNotableShare;
+}
+
 bool fitsPartitionsToCores(const ScenarioFile& file) {
     const auto* workload = std::get_if<Spec>(&file.workload);
     return workload != nullptr && workload->find("max-partitions") != nullptr && !file.of<MeasuredModel>().work.empty();
@@ -114,8 +124,12 @@ Message measurementSentence(const ScenarioFile& file, double speed, double cores
                         {formatNumber(speed / measured.speed, 3)}));
         if (measured.items > 0 && cores > file.real.workers)
             sentences.push_back(
-                Message("More than %1 %plural{worker|workers}1 on one node may slow each other, which was not measured.",
-                        {file.real.workers}));
+                exceedsSlowedWorkers(file, cores)
+                    ? Message("This is a best case: the %1 measured workers slowed each other, and more on one node are assumed "
+                              "to be no slower. If they wait for one thing, more gain nothing.",
+                              {file.real.workers})
+                    : Message("More than %1 %plural{worker|workers}1 on one node may slow each other, which was not measured.",
+                              {file.real.workers}));
         sentences.push_back(measured.items > 0 ? Message("The times come from %1 %plural{input|inputs}1, measured on "
                                                          "%2%select{|, which was busy}3. Their mean may be off by %4 %.",
                                                          {measured.items, measured.computer, measured.isBusy,

@@ -23,11 +23,14 @@ struct MeasuredModel {
     double longest = 0;        // s of the sample's longest input
     std::uint32_t failed = 0;  // inputs of the sample
     double errorOfOthers = 0;  // as `error`, for further inputs like them, if the sample was all that there are; else 0
+    std::string times = {};    // the distribution of all inputs' times, as the service generator's parameter of that name
     bool operator==(const MeasuredModel&) const = default;
 };
 void describeMeasuredModel(Fields& f, MeasuredModel& measured);
 // MeasuredModel::error for the scenario's workload, which may have more inputs than were there to measure.
 double errorOfMeanTime(const ScenarioFile& file);
+// Whether the measured workers slowed each other, and a node of so many cores has more of them.
+bool exceedsSlowedWorkers(const ScenarioFile& file, double cores);
 
 // Whether that argument of the inference kernel is the path of a file.
 bool namesKernelFile(const std::string& key, const std::string& value);

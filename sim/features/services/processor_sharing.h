@@ -14,7 +14,8 @@ namespace loom {
 
 class ProcessorSharing {
 public:
-    explicit ProcessorSharing(double cores) : cores_(cores) {}
+    // A single item takes the share `alone` of its time. That share rises linearly, and is 1 from `full` items on.
+    explicit ProcessorSharing(double cores, double alone = 1, double full = 1) : cores_(cores), alone_(alone), full_(full) {}
 
     // `seconds` is the time on a core of its own at the speed 1.
     void add(std::uint32_t item, double seconds, Time now) {
@@ -40,14 +41,18 @@ public:
     void clear() { ends_ = {}; }
 
 private:
-    [[nodiscard]] double rate() const { return speed_ * std::min(1.0, cores_ / static_cast<double>(ends_.size())); }
+    [[nodiscard]] double rate() const {
+        const auto items = static_cast<double>(ends_.size());
+        const double rate = speed_ * std::min(1.0, cores_ / items);
+        return alone_ < 1 && items < full_ ? rate / (alone_ + (1 - alone_) * (items - 1) / (full_ - 1)) : rate;
+    }
     void advance(Time now) {
         done_ = ends_.empty() ? 0 : done_ + (now - since_).seconds() * rate();
         since_ = now;
     }
 
     using End = std::pair<double, std::uint32_t>;
-    double cores_, speed_ = 1;
+    double cores_, alone_, full_, speed_ = 1;
     double done_ = 0;  // s of work that each item has received since there was none
     Time since_;
     std::priority_queue<End, std::vector<End>, std::greater<>> ends_;

@@ -19,7 +19,9 @@ ServiceNetwork::ServiceNetwork(SystemRuntime& runtime)
             {Balancer(runtime.stream(tier)), {.backoff = plan_.policyOf(tier).backoff, .cap = 1e6, .jitter = Jitter::full}});
     for (const ServicePlan::Instance& each : plan_.instances) {
         if (each.tier > 0) tiers_[each.tier].open.push_back(instances_.size());
-        instances_.push_back({{ProcessorSharing(HUGE_VAL), ProcessorSharing(each.cores)}});
+        const double full = std::min<double>(each.cores, job_.tiers[each.tier].workers);
+        instances_.push_back(
+            {{ProcessorSharing(HUGE_VAL), ProcessorSharing(each.cores, each.tier == 0 ? job_.shareAlone : 1, full)}});
     }
     if (!plan_.script.empty()) {
         Result<std::unique_ptr<ScriptBalancer>> opened = ScriptBalancer::open(plan_, runtime.scenario().file.seed);

@@ -3,6 +3,7 @@
 #include "core/features/services/workload/service_fields.h"
 #include "core/scenario/cluster/measured_cluster.h"
 #include "core/scenario/variation.h"
+#include "core/scenario/workload/contention.h"
 #include "core/scenario/workload/measured_model.h"
 #include "core/workloads/registry.h"
 #include "sim/extension/sim_feature.h"
@@ -36,12 +37,16 @@ std::vector<Setting> settingsOfServiceRate(const ScenarioFile& file, const std::
     double workers = cluster->measures.cores;
     if (const double memory = isOfImages ? 0 : params->number("memory"); memory > 0 && cluster->measures.memory > 0)
         workers = std::clamp(std::floor(cluster->measures.memory / memory), 1.0, workers);
-    const Spec service{"service",
-                       {{"rate", rate},
-                        {"time", time},
-                        {"spread", isOfImages ? "0" : params->text("spread")},
-                        {"computes", "true"},
-                        {"workers", formatNumber(workers, 15)}}};
+    Spec service{"service", {{"rate", rate}, {"time", time}, {"computes", "true"}, {"workers", formatNumber(workers, 15)}}};
+    if (const std::string& times = file.of<MeasuredModel>().times; !isOfImages && !times.empty())
+        service.set("times", times);
+    else
+        service.set("spread", isOfImages ? "0" : params->text("spread"));
+    if (const TaskContention& contention = file.taskChanges.contention; contention.isPerNode) {
+        const auto slowdownOn = [&](double busy) { return slowdownsOfKinds(contention, *(*item)->graph, busy).at(0); };
+        if (const double alone = slowdownOn(1) / slowdownOn(workers); alone < 1)
+            service.set("alone", formatNumber(std::max(alone, 1e-3), 3));
+    }
     std::vector<Setting> settings{{"workload", service.text()}};
     if (hasMeasuredTimes(file)) settings.push_back({"measured.work", time});
     if (file.taskChanges.contention.cores > 0) settings.insert(settings.begin(), {"contention", "null"});  // the time includes it

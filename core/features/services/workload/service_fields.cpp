@@ -1,4 +1,6 @@
 #include "core/features/services/workload/service_fields.h"
+#include "core/base/typed_text.h"
+#include "core/io/text/lines.h"
 
 #include <algorithm>
 #include <cmath>
@@ -126,6 +128,41 @@ struct ServiceDescription final : JobDescription {
     ServiceJob stated;
 };
 
+// "0.9*3;5" gives 0.9 three times, and then 5.
+Result<std::vector<double>> parseRelativeTimes(std::string_view text) {
+    constexpr std::size_t kMaxTimes = 100'000;
+    std::vector<std::string_view> entries;
+    splitFields(text, ';', entries);
+    std::vector<double> times;
+    for (const std::string_view entry : entries) {
+        const std::size_t star = entry.find('*');
+        const double time = finiteNumber(entry.substr(0, star)).value_or(0),
+                     count = star == std::string_view::npos ? 1 : finiteNumber(entry.substr(star + 1)).value_or(0);
+        if (!(time > 0 && time <= kMaxStepSeconds && count >= 1 && count == std::floor(count)) ||
+            count + static_cast<double>(times.size()) > kMaxTimes)
+            return failure("'times' needs up to %1 positive numbers such as 0.9*3;5, but has '%2'",
+                           {kMaxTimes, std::string(entry)});
+        times.insert(times.end(), static_cast<std::size_t>(count), time);
+    }
+    return times;
+}
+
+// What a measured command adds to the step of a request.
+Status readMeasuredStep(const Params& params, ServiceJob& job, ServiceStep& step, Messages& warnings) {
+    job.shareAlone = params.number("alone");
+    if (job.shareAlone < 1 && !step.computes)
+        warnings.push_back(Message("'%1' has no effect without '%2'", {"alone", "computes"}));
+    if (params.text("times").empty()) return Done{};
+    if (step.spread || step.p50 || !job.requests.empty()) {
+        warnings.push_back(Message("'times' has no effect beside 'spread', 'p50' or 'requests'"));
+        return Done{};
+    }
+    Result<std::vector<double>> times = parseRelativeTimes(params.text("times"));
+    if (!times) return times.error();
+    step.relativeTimes = std::move(*times);
+    return Done{};
+}
+
 Result<SystemJob> buildService(const std::string& /*name*/, const Params& params, const JobSources& sources) {
     constexpr double kUsualRate = 50, kUsualTime = 0.2, kUsualDuration = 60;
     const auto stated = [&](const char* name) { return params.has(name) ? std::optional(params.number(name)) : std::nullopt; };
@@ -161,6 +198,7 @@ Result<SystemJob> buildService(const std::string& /*name*/, const Params& params
         own.time = kUsualTime;
         assumed.push_back(Message("assumed: a request takes %1; 'time' changes that", {formatDuration(kUsualTime)}));
     }
+    if (const Status read = readMeasuredStep(params, job, own, assumed); !read) return read.error();
     job.tiers = {{.name = "web",
                   .instances = params.optionalCount("instances"),
                   .queue = params.optionalCount("queue"),
@@ -233,6 +271,13 @@ Generator serviceGenerator() {
                    time("p99", "the 99th percentile of that time"),
                    booleanParam("computes", false, "that time needs a core of 1 Gflop/s; otherwise it only waits")
                        .mayHaveNoEffect("an instance may have a core for each worker"),
+                   textParam("times", "",
+                             "in place of spread: equally likely times in any unit, which are scaled to the mean; 0.9*3;5 has "
+                             "0.9 three times"),
+                   numberParam(
+                       "alone", "1", 1e-3, 1,
+                       "the share of that time which a request computes if no other does on its instance; not in a real run")
+                       .mayHaveNoEffect("an instance may have one worker"),
                    integerParam("queue", "", 0, kMaxServiceRequests, "requests that may wait at an instance; empty = any number"),
                    integerParam("pool", "", 1, kMaxWorkers, "connections to a database, which all instances share"),
                    time("query", "mean time for which a request holds such a connection"),

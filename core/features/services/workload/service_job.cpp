@@ -86,6 +86,8 @@ void settleWorkAlone(ServiceJob& job) {
                     step.samples.empty()
                         ? std::min(step.longest, step.scale * step.shape.quantile((static_cast<double>(i) + 0.5) / kSample))
                         : step.samples[i * step.samples.size() / kSample];
+            if (t == 0 && step.computes)
+                for (double& time : times) time *= job.shareAlone;
             if (step.samples.empty()) times = shuffled(std::move(times));
             double longestMean = 0;
             for (const std::uint32_t callee : step.callees) {
@@ -200,6 +202,12 @@ Status ServiceStep::settleTime() {
         variation = spread.value_or(1);
     }
     if (p50 || spread) shape = {variation > 0 ? "lognormal" : "fixed", variation};
+    if (!relativeTimes.empty()) {
+        std::vector<double> times = relativeTimes;
+        for (const double factor = mean / loom::mean(times); double& each : times) each *= factor;
+        setSamples(std::move(times));
+        drawsSamples = true;
+    }
     return Done{};
 }
 

@@ -35,6 +35,7 @@ struct ServiceStep {
     std::optional<double> time{}, spread{}, p50{}, p99{};
     bool computes = false;  // the time needs a core
     std::vector<std::string> calls{};
+    std::vector<double> relativeTimes{};  // in place of a spread: equally likely times, which are scaled to `time`
 
     // The rest is set by makeServiceJob().
     std::vector<std::uint32_t> callees{};
@@ -80,6 +81,9 @@ struct ServiceJob {
     std::string requests{};  // the path of a file
     std::vector<ServiceTier> tiers{};
     bool statesWorkers = true;  // those of the first tier are no default
+    // The share of its time for which a request computes if it is the only one on an instance of the first tier. That time grows
+    // linearly with the requests that compute there.
+    double shareAlone = 1;
 
     // The rest is set by makeServiceJob().
     RequestRows rows{};
