@@ -94,7 +94,8 @@ void DraftTasks::fillRuntimes(ImportedWorkload& result) {
         if (std::isnan(work_[t])) unknown.add(nameOf(t));
     result.unknown.runtimes = unknown.count();
     if (unknown.count() == 0 && assume_.runtime)
-        context_.tellDropped(Message("the assumed runtime is not used: every task states its own"));
+        context_.tellDropped(
+            Message("the assumed runtime is not used: every task states its own").tagged(MessageTag::unusedSetting));
     if (unknown.count() == 0) return;
     const auto rule = assume_.runtime.value_or(Assumptions::RuntimeRule{});
     const bool drawn = rule.of != Assumptions::RuntimeRule::Of::seconds;
@@ -140,7 +141,8 @@ void DraftTasks::fillCores(ImportedWorkload& result) {
         if (cores_[t] == 0) unknown.add(unknown.count() == 0 ? nameOf(t) : std::string());  // only the first is named
     result.unknown.cores = unknown.count();
     if (unknown.count() == 0 && assume_.cores)
-        context_.tellDropped(Message("the assumed cores are not used: every task states its own"));
+        context_.tellDropped(
+            Message("the assumed cores are not used: every task states its own").tagged(MessageTag::unusedSetting));
     if (unknown.count() == 0) return;
     const std::uint32_t cores = assume_.cores.value_or(1);
     for (std::uint32_t& count : cores_) count = count == 0 ? cores : count;
@@ -175,9 +177,10 @@ void DraftTasks::addTasks(GraphBuilder& builder, ImportedWorkload& result) {
     if (demand != 1 && last > first)
         context_.tellAssumed(Message("jobs arrive %1 times as densely as in the file", {formatNumber(demand, 3)}));
     if (demand != 1 && !(last > first))
-        context_.tellDropped(Message("the assumed demand is not used: the file has no jobs that arrive over time"));
+        context_.tellDropped(Message("the assumed demand is not used: the file has no jobs that arrive over time")
+                                 .tagged(MessageTag::unusedSetting));
     if (assume_.demand.months > 0 && assume_.demand.growth == 0)
-        context_.tellDropped(Message("the assumed months are not used without a growth"));
+        context_.tellDropped(Message("the assumed months are not used without a growth").tagged(MessageTag::unusedSetting));
     if (assume_.demand.months == 0 && assume_.demand.growth != 0)
         context_.tellDropped(
             Message("the assumed growth is not used without a period, such as months=12").tagged(MessageTag::unusedSetting));

@@ -65,6 +65,13 @@ ReportSection plannedDeadlineSection(const RunSectionInput& in) {
     ReportSection section;
     const std::optional<double> own = schedulerDeadline(in.scenario(), in.scenario().file.scheduler),
                                 due = own || !hasConstraints(in.scenario()) ? own : deadlineOfQuestion(in.scenario().file);
+    const std::optional<double> budget = hasConstraints(in.scenario()) ? budgetOfQuestion(in.scenario()) : std::nullopt;
+    if (const Result<MeasureValue> cost = budget ? in.measures.value("cost") : Error{}; budget && cost)
+        section.paragraph(Message("The run %select{stays within the budget of %2|exceeds the budget of %2 by %3}1.",
+                                  {cost->value > *budget, formatMoney(*budget, currencyOf(in.scenario())),
+                                   formatMoney(cost->value - *budget, currencyOf(in.scenario()))}));
+    if (statedBudgetOf(in.scenario()) && !budgetOfQuestion(in.scenario()))
+        section.paragraph(Message("The budget is not checked, because the run has no prices in its currency."));
     if (!due) return section;
     const double late = in.measures.metrics().makespan - *due;
     if (leavesTasksUndone(in.measures))

@@ -53,7 +53,7 @@ Messages withoutUsedSettings(Messages warnings, std::size_t points,
 }
 
 void warnOfSettingsUnusedThroughout(Messages held, const SweepPlan& plan, const Caller& caller) {
-    if (held.empty()) return;
+    if (held.empty() && plan.axes.empty()) return;
     const Progress progress;
     const Result<SweepGrid> grid = SweepGrid::of(plan, progress);
     const auto scenarioAt = [&](std::size_t point) -> Result<ScenarioPtr> {
@@ -62,6 +62,12 @@ void warnOfSettingsUnusedThroughout(Messages held, const SweepPlan& plan, const 
         // A scenario that shares its workload but not its platform lacks the workload's warnings.
         return plan.axes.empty() ? resolveScenario(*file, *plan.base) : resolveScenario(*file);
     };
+    // A setting that only an axis gives is not in the base.
+    if (const Result<ScenarioPtr> first = grid && !plan.axes.empty() ? scenarioAt(0) : Error{})
+        for (const Message& warning : (*first)->warnings)
+            if (warning.tag() == MessageTag::unusedSetting &&
+                ranges::none_of(held, [&](const Message& each) { return isOfSameSetting(*unusedSettingIn(each), warning); }))
+                held.push_back(warning);
     for (const Message& warning : withoutUsedSettings(std::move(held), grid ? grid->points() : 0, scenarioAt))
         caller.warn(warning);
 }
