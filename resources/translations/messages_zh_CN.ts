@@ -3078,6 +3078,10 @@
   <translation>'tempting' 只用于带 'number' 的问题</translation></message>
 <message><source>'timeStamp' must be a date or milliseconds, and 'elapsed' milliseconds</source>
   <translation>'timeStamp' 必须是日期或毫秒数，'elapsed' 必须是毫秒数</translation></message>
+<message><source>'times' has no effect beside 'spread', 'p50' or 'requests'</source>
+  <translation>已给出 'spread'、'p50' 或 'requests' 时，'times' 没有影响</translation></message>
+<message><source>'times' needs up to %1 positive numbers such as 0.9*3;5, but has '%2'</source>
+  <translation>'times' 需要至多 %1 个正数，例如 0.9*3;5，但其中有 '%2'</translation></message>
 <message><source>'transformer' or 'training'</source>
   <translation>'transformer' 或 'training'</translation></message>
 <message><source>'tries' must be a whole number</source>
@@ -3194,6 +3198,8 @@
   <translation>，因此可能低于所要求的 %1%</translation></message>
 <message><source>, vocabulary %1</source>
   <translation>，词表 %1</translation></message>
+<message><source>, whereas today's cluster is then overloaded</source>
+  <translation>，而现有集群届时会过载</translation></message>
 <message><source>, with a backoff of %1</source>
   <translation>，退避时间为 %1</translation></message>
 <message><source>, with interruptions (goodput %1)</source>
@@ -4510,6 +4516,8 @@
   <translation>输入在 %1 时到齐；它等到 %2，直到 %4 让出 %3 的内存。</translation></message>
 <message><source>Its inputs were there at %1; it waited until %2 for memory of %3.</source>
   <translation>输入在 %1 时到齐；它等到 %2 才得到 %3 的内存。</translation></message>
+<message><source>Its memory holds only %1 at once.</source>
+  <translation>其内存只能同时容纳 %1 个。</translation></message>
 <message><source>Its result of %1 is wrong: an input was corrupted in transit.</source>
   <translation>它在 %1 时得出的结果有误：一个输入在传输途中损坏了。</translation></message>
 <message><source>Its result of %1 is wrong: it was computed from the wrong result of %2.</source>
@@ -5774,6 +5782,8 @@
   <translation>回本期是指从何时起，购买的累计成本一直低于租用 %1。它不计规划期之后的更换。</translation></message>
 <message><source>The budget is %1.</source>
   <translation>预算为 %1。</translation></message>
+<message><source>The budget is not checked, because the run has no prices in its currency.</source>
+  <translation>未检查预算，因为本次运行没有该币种的价格。</translation></message>
 <message><source>The budget is the limit: every size that is enough for the work costs more.</source>
   <translation>瓶颈是预算：足以完成工作的每种规模都超出预算。</translation></message>
 <message><source>The budget is too small.</source>
@@ -6082,6 +6092,8 @@
   <translation>日志中原有的执行器只按存续时间计费，其他规模的执行器则按整个运行计费。</translation></message>
 <message><source>The longest %select{chains|tasks}1 start first (priority-queue).</source>
   <translation>%select{最长的任务链最先开始|最长的任务最先开始}1（priority-queue）。</translation></message>
+<message><source>The longest recorded wait is that of %1, which was queued for %2.</source>
+  <translation>记录中等待最久的是 %1，它排队了 %2。</translation></message>
 <message><source>The lookup of key %1 goes %2, and gets no answer.</source>
   <translation>键 %1 的查找经过 %2，没有得到回答。</translation></message>
 <message><source>The loop takes %1 s under static, %2 s under dynamic and %3 s under guided.</source>
@@ -6334,6 +6346,8 @@
   <translation>规则：%1。</translation></message>
 <message><source>The rules %select{cost|saved}1 %2: the %select{makespan|bill}3 is %4 with them and %5 without.</source>
   <translation>这些规则%select{多花了|节省了}1 %2：%select{完工时间|费用}3在有规则时为 %4，没有规则时为 %5。</translation></message>
+<message><source>The run %select{stays within the budget of %2|exceeds the budget of %2 by %3}1.</source>
+  <translation>本次运行%select{未超出 %2 的预算|超出 %2 的预算 %3}1。</translation></message>
 <message><source>The run as a table</source><comment>player</comment>
   <translation>以表格查看运行</translation></message>
 <message><source>The run did not finish, so there is nothing to predict.</source>
@@ -6502,8 +6516,10 @@
   <translation>时间为 %1 × (%2 + (1 − %2) / %3) = %4 s，加速比为 %1 / %4 = %5，效率为 %5 / %3 = %6。</translation></message>
 <message><source>The time to repair has no effect, because no node fails at random.</source>
   <translation>修复时间没有影响，因为没有节点会随机故障。</translation></message>
-<message><source>The times are assumed to be lognormal, so a high percentile may be longer: one input of the sample took %1.</source>
-  <translation>假定时间服从对数正态分布，因此高百分位数可能更长：样本中有一个输入用了 %1。</translation></message>
+<message><source>The times are assumed to be lognormal, so a high percentile may be longer or shorter: one input of the sample took %1.</source>
+  <translation>假定时间服从对数正态分布，因此高百分位数可能更长或更短：样本中有一个输入用了 %1。</translation></message>
+<message><source>The times are drawn from the measured ones, of which the longest is %1; slower inputs would lengthen a high percentile.</source>
+  <translation>时间从实测值中抽取，其中最长的是 %1；更慢的输入会使高百分位数变长。</translation></message>
 <message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads.</source>
   <translation>时间是 %1 处理 %2 张图像的时间，在 %3 上测得。一个 %4 的核心代表它的一个线程。</translation></message>
 <message><source>The times below are simulated%hint{; 'clusterloom plan' starts from the recorded waits}.</source>
@@ -6608,6 +6624,8 @@
   <translation>本机正在对 %1 %plural{张图像|张图像}2分类…</translation></message>
 <message><source>This computer is running %1 %plural{task|tasks}2…</source>
   <translation>本机正在运行 %1 %plural{个任务|个任务}2…</translation></message>
+<message><source>This is a best case: the %1 measured workers slowed each other, and more on one node are assumed to be no slower. If they wait for one thing, more gain nothing.</source>
+  <translation>这是最好的情况：实测的 %1 个工作者会相互拖慢，这里假定一个节点上的工作者再多也不会更慢。如果它们都在等待同一资源，增加数量没有收益。</translation></message>
 <message><source>This is the best that was tried.</source>
   <translation>这是试过的最好配置。</translation></message>
 <message><source>This is the error that remains after the fit to your benchmark.</source>
@@ -6744,6 +6762,8 @@
   <translation>传输与计算重叠。</translation></message>
 <message><source>Transfers share links (%1).</source>
   <translation>传输共用链路（%1）。</translation></message>
+<message><source>Transfers share their links in these runs, because that delays the job.</source>
+  <translation>这些运行中的传输共用链路，因为这会推迟作业。</translation></message>
 <message><source>Transfers take the shortest routes, not this cluster's own.</source>
   <translation>传输走最短路径，而不是这个集群自己的路由。</translation></message>
 <message><source>Transfers take the time the modelled network gives them.</source>

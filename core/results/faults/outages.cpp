@@ -87,6 +87,14 @@ OutageList outagesOf(const Scenario& scenario, Time horizon, std::size_t most) {
     return list;
 }
 
+OutageList outagesOf(Scenario scenario, std::vector<NodeCrash> crashes, Time horizon) {
+    FailurePlan failures;
+    failures.domains = std::move(scenario.file.failures.domains);
+    failures.crashes = std::move(crashes);
+    scenario.file.failures = std::move(failures);
+    return outagesOf(scenario, horizon);
+}
+
 const char* outageWord(Outage::Kind kind) {
     constexpr std::array kWords{"crash", "disk", "pause", "slowdown", "cut", "partition", "corruption"};
     return kWords[static_cast<std::size_t>(kind)];

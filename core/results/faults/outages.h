@@ -30,6 +30,8 @@ struct OutageList {
 
 // Errors of tasks, faults of messages and reclaims of spot nodes depend on the run and are not among them.
 OutageList outagesOf(const Scenario& scenario, Time horizon, std::size_t most = 100'000);
+// The outages that these crashes alone would cause in the scenario.
+OutageList outagesOf(Scenario scenario, std::vector<NodeCrash> crashes, Time horizon);
 
 // "crash", "disk", "pause", "slowdown", "cut", "partition", "corruption".
 const char* outageWord(Outage::Kind kind);

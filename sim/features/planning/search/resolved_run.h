@@ -15,6 +15,12 @@ struct PreviousRun {
     ScenarioFile file{};  // of the first run of `point`
     ScenarioPtr scenario{};
     bool loadsLinks = false;  // it needed the records of its transfers, so the next one probably does
+    // Whether shared links delay that scenario of that point without its failures.
+    struct {
+        std::optional<std::string> point{};
+        ScenarioPtr scenario{};
+        bool isDelayed = false;
+    } sharing{};
 };
 
 struct ResolvedRun {

@@ -163,13 +163,35 @@ void shareLinks(TriedRun& tried, const Run& run, const std::vector<std::string>&
         if (!PlanMeasure{names[i]}.isCost() && !std::isnan(other.sample.values[i])) sample.values[i] = other.sample.values[i];
 }
 
+// A run with failures cannot show a small delay by the links; see noticeableLinkTime(). So the job is tried without them, under
+// one seed, which gives all runs of a point the same result unless they draw other tasks or nodes.
+bool isDelayedByLinks(const Run& run, const PlanSubject& subject, RunControl& control, PreviousRun& previous) {
+    constexpr double kLeastDelay = 0.05;  // of the makespan
+    const Scenario& scenario = *run.scenario;
+    if (subject.isSteadyLoad || scenario.system != nullptr || scenario.file.failures.empty() ||
+        scenario.file.network.name != "unshared" || longestLinkLoad(run) <= kLeastDelay * run.totals.lastCommit.seconds())
+        return false;
+    auto& known = previous.sharing;
+    if (known.point == previous.point && known.scenario && known.scenario->graph == scenario.graph &&
+        known.scenario->platform == scenario.platform)
+        return known.isDelayed;
+    auto plain = std::make_shared<Scenario>(scenario);
+    plain->file.failures = {};
+    plain->file.seed = subject.file->seed;
+    const Result<RunPtr> alone = simulate(plain, control, {}, RecordDetail::none, Baseline::skipped);
+    const RunPtr shared = alone ? runOnSharedLinks(**alone, RecordDetail::none, Baseline::skipped, control) : nullptr;
+    known = {previous.point, plain,
+             shared && shared->totals.lastCommit.seconds() > (1 + kLeastDelay) * (*alone)->totals.lastCommit.seconds()};
+    return known.isDelayed;
+}
+
 // Learning a log has simulated it on today's cluster already.
 bool hasRunOf(const PlanSubject& subject, const ResolvedRun& resolved) {
     return subject.isRunFixed && resolved.followsFile && resolved.scenario->file == subject.run->scenario->file;
 }
 
 TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const std::vector<std::string>& names,
-                RunControl& control, bool& loadsLinks) {
+                RunControl& control, PreviousRun& previous) {
     const ScenarioPtr& scenario = resolved.scenario;
     if (Message cause = cutDownIn(*scenario, subject); !cause.empty()) return {.tooSmall = true, .failure = std::move(cause)};
     if (Message cause = (subject.isMixed ? lostPartitionOf(*scenario, *subject.scenario->platform) : Message()); !cause.empty())
@@ -180,7 +202,7 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
     RecordDetail detail = scales || mayKill ? RecordDetail::tasks : RecordDetail::none;
     for (const std::string& name : names) detail = std::min({detail, RecordDetail::tasks, detailToMeasure(*scenario, name)});
     if (subject.isCostly()) detail = std::min(detail, detailForShortcomings(*scenario));
-    if (loadsLinks) detail = RecordDetail::full;
+    if (previous.loadsLinks) detail = RecordDetail::full;
     const Result<RunPtr> simulated = hasRunOf(subject, resolved) && subject.run->detail <= detail
                                          ? Result<RunPtr>(subject.run)
                                          : simulate(scenario, control, {}, detail, baselineFor(names));
@@ -200,11 +222,12 @@ TriedRun tryRun(const PlanSubject& subject, const ResolvedRun& resolved, const s
     tried.sample.makespan = run.totals.lastCommit.seconds();
     tried.sample.nodeSeconds = tried.nodes * tried.sample.makespan;
     const RunMeasures measures(run);
-    loadsLinks = mayOverloadLink(measures, subject);
-    if (loadsLinks && detail != RecordDetail::full) return tryRun(subject, resolved, names, control, loadsLinks);
+    previous.loadsLinks = mayOverloadLink(measures, subject);
+    if (previous.loadsLinks && detail != RecordDetail::full) return tryRun(subject, resolved, names, control, previous);
     readMeasuresInto(tried, measures, names);
     tried.sample.bounds = boundsOf(measures, subject);
-    if (tried.sample.bounds.link.seconds > std::min(tried.sample.makespan, noticeableLinkTime(run, subject)))
+    if (tried.sample.bounds.link.seconds > std::min(tried.sample.makespan, noticeableLinkTime(run, subject)) ||
+        isDelayedByLinks(run, subject, control, previous))
         shareLinks(tried, run, names, control);
     tried.sample.steadyValues = steadyStateOf(*scenario, tried.sample.bounds, names, tried.sample.values);
     if ((subject.isLongLog() || subject.isCostly()) && run.detail <= detailForShortcomings(*scenario))
@@ -289,15 +312,14 @@ Status RunCache::simulateAll(const PlanSubject& subject, std::span<const Missing
         return [&, control, previous = PreviousRun()](std::size_t index) mutable {
             const std::uint64_t drawsBefore = drawsOfThisThread();
             const Result<ResolvedRun> resolved = resolvedRun(subject, *missing[index].point, missing[index].run, previous);
-            TriedRun one = resolved ? tryRun(subject, *resolved, measures_, *control, previous.loadsLinks)
+            TriedRun one = resolved ? tryRun(subject, *resolved, measures_, *control, previous)
                                     : TriedRun{.failure = resolved.error().message()};
             // A program's own scheduler may have random numbers that no stream counts.
             one.fixed = drawsOfThisThread() == drawsBefore &&
                         (!resolved || ranges::none_of(schedulersInUse(resolved->scenario->file), namesOwnScheduler));
             if (!one.fixed && missing[index].run == 0 && resolved && drawsOnlyPlacements(*resolved->scenario)) {
                 const Result<ResolvedRun> next = resolvedRun(subject, *missing[index].point, 1, previous);
-                one.fixed =
-                    next && haveSameResult(one.sample, tryRun(subject, *next, measures_, *control, previous.loadsLinks).sample);
+                one.fixed = next && haveSameResult(one.sample, tryRun(subject, *next, measures_, *control, previous).sample);
             }
             if (progress.cancelled()) return false;  // it may have been cut short
             tried[index] = std::move(one);

@@ -19,7 +19,7 @@ namespace {
 // The question without the goals that more nodes lead away from, unless it has no others.
 PlanQuestion withoutCeilings(PlanQuestion question) {
     const auto isCeiling = [](const PlanGoal& goal) {
-        return goal.wantsLess() ? goal.measure.isCost() || goal.measure.name == "nodes" : goal.measure.name == "utilisation";
+        return goal.wantsBusyCores() || (goal.wantsLess() && (goal.measure.isCost() || goal.measure.name == "nodes"));
     };
     if (!ranges::all_of(question.goals, isCeiling)) ranges::erase_if(question.goals, isCeiling);
     return question;

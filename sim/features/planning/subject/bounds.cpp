@@ -42,13 +42,10 @@ double availableShareOf(const Scenario& scenario, std::uint32_t width) {
         for (std::size_t n = 0; n < scenario.platform->nodeCount(); ++n)
             share -= 1.0 * (scenario.platform->node(NodeId(n)).cores % width) / scenario.platform->totalCores();
     if (!file.failures.crashes.empty()) {
-        Scenario crashing = scenario;
-        crashing.file.failures = {};
-        crashing.file.failures.domains = file.failures.domains;
-        for (const NodeCrash& crash : file.failures.crashes)
-            if (crash.repair.isNever()) crashing.file.failures.crashes.push_back(crash);
+        std::vector<NodeCrash> lasting = file.failures.crashes;
+        ranges::erase_if(lasting, [](const NodeCrash& crash) { return !crash.repair.isNever(); });
         std::vector<bool> isLost(scenario.platform->nodeCount());
-        for (const Outage& outage : outagesOf(crashing, Time::fromSeconds(kSecondsInMonth), isLost.size()).outages)
+        for (const Outage& outage : outagesOf(scenario, std::move(lasting), Time::fromSeconds(kSecondsInMonth)).outages)
             for (const NodeId node : outage.nodes) isLost[node.index()] = outage.kind == Outage::Kind::crash;
         for (std::size_t n = 0; n < isLost.size(); ++n)
             share -= isLost[n] ? 1.0 * scenario.platform->node(NodeId(n)).cores / scenario.platform->totalCores() : 0;

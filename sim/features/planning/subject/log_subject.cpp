@@ -63,13 +63,9 @@ Result<RunPtr> replayOfSubject(const PlanSubject& plain, Progress& progress) {
 
 double meanCrashedNodes(const PlanSubject& subject) {
     if (subject.file->failures.crashes.empty()) return 0;
-    Scenario crashing = *subject.scenario;
-    crashing.file.failures = {};
-    crashing.file.failures.domains = subject.file->failures.domains;
-    crashing.file.failures.crashes = subject.file->failures.crashes;
     const Time end = Time::fromSeconds(subject.makespan);
     double down = 0;
-    for (const Outage& outage : outagesOf(crashing, end).outages)
+    for (const Outage& outage : outagesOf(*subject.scenario, subject.file->failures.crashes, end).outages)
         down += static_cast<double>(outage.nodes.size()) * (std::min(outage.end, end) - std::min(outage.begin, end)).seconds();
     return down / subject.makespan;
 }

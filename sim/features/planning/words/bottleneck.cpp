@@ -61,7 +61,7 @@ Message partsBeforeTasks(const Scenario& scenario) {
     const double setup = scenario.file.taskChanges.setup, outside = timeBeforeTasks(scenario) - setup;
     Messages parts;
     if (setup > 0) parts.push_back(Message("%1 of set-up", {formatDuration(setup)}));
-    if (outside > 0) parts.push_back(Message("%1 outside the tasks", {formatDuration(outside)}));
+    if (outside > 1e-6) parts.push_back(Message("%1 outside the tasks", {formatDuration(outside)}));
     return joinAsList(parts);
 }
 
@@ -159,6 +159,8 @@ Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std
     const PlanMeasure& measure = question.goals[goal].measure;
     if (cell.isOverloaded) return Message("In the long run, %1.", {overloadClause(cell)});
     if (!cell.goals[goal].isByFormula) return {};
+    if ((measure.isEnd() || measure.isCost()) && cell.bounds.link.name.empty())
+        return Message("Transfers share their links in these runs, because that delays the job.");
     if (measure.isEnd() || measure.isCost())
         return Message("The simulation is faster than its links allow: %1.", {transferClause(cell.bounds.link)});
     return Message("Formulas correct the short simulation to the steady state, at a load of %1 %.",
@@ -213,8 +215,7 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
     }
     if (const PlanOutcome& best = result.answer(); best.unfinished > 0)
         return Message("%1 of %2 runs do not finish: %3.", {best.unfinished, best.runs, best.failure});
-    if (const PlanGoal& goal = question.goals[result.answer().weakestGoal()];
-        goal.measure.name == "utilisation" && !goal.wantsLess())
+    if (question.goals[result.answer().weakestGoal()].wantsBusyCores())
         return Message(
             "No size that keeps up is so busy. Tasks may leave cores free, as they wait for others or do not fill a node.");
     if (question.subject->record != nullptr || question.subject->isLongLog() || question.subject->isCostly() ||

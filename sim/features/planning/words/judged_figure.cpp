@@ -1,4 +1,5 @@
 #include "sim/features/planning/words/judged_figure.h"
+#include "core/scenario/workload/measured_model.h"
 
 #include <cmath>
 
@@ -74,7 +75,8 @@ Message nearMissPhrase(const PlanQuestion& question, const PlanOutcome& cell) {
 
 bool isBestCase(const PlanQuestion& question, const PlanOutcome& cell) {
     const PlanSubject& subject = *question.subject;
-    return isBestCase(*subject.scenario, cell.nodes * coresAt(subject, cell.point));
+    const double cores = coresAt(subject, cell.point);
+    return isBestCase(*subject.scenario, cell.nodes * cores) || exceedsSlowedWorkers(*subject.file, cores);
 }
 
 Message singleRunSentence(const PlanQuestion& question, const PlanOutcome& cell, std::size_t goal, const std::string& figure) {
@@ -99,13 +101,11 @@ Message changedLogSentence(const PlanQuestion& question) {
 }
 
 Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell) {
-    const std::vector<RecordedRatio>& ratios = question.subject->errorOfEnd.ratios;
-    const bool isLengthened =
-        !question.subject->misfit.empty() && ranges::any_of(ratios, [](const RecordedRatio& each) { return each.ratio > 1; });
+    const bool isLengthened = !question.subject->misfit.empty() && question.subject->errorOfEnd.lengthens();
     return joinSentences(
         {changedLogSentence(question), question.subject->misfit,
          isLengthened ? Text("The plan's times are corrected by that ratio.") : Message(),
-         isBestCase(question, cell)
+         isBestCase(question, cell) && question.subject->scenario->report.replay
              ? Text("Tasks may slow each other; a second run on another number of workers would tell%hint{ (--also)}.")
              : Message()});
 }

@@ -138,15 +138,16 @@ private:
 
     [[nodiscard]] Messages explanation() const {
         const bool leadsWithToday = purchase_.meetsGoals() && (answer_.isToday() || (!terms_.isPriced() && grows()));
+        const PurchaseOption* today = purchase_.today();  // at the horizon, like the answer
         Messages lines;
         if (const Message range = made_.rangeText(answer_.outcome.value);
             made_.unit != MeasureUnit::count && answer_.outcome.cause.empty() && (!grows() || terms_.seeksBest))
             lines.push_back(Message(
                 "Expect the %1 to be %2%3%4.",
                 {made_.metricTitle, value(answer_.outcome), range.empty() ? range : Message(Text(" (%1)", "plan"), {range}),
-                 purchase_.now && purchase_.now->cause.empty() && !answer_.isToday()
-                     ? Message(", against %1 without a purchase", {value(*purchase_.now)})
-                     : Message()}));
+                 today == nullptr || answer_.isToday() ? Message()
+                 : today->outcome.cause.empty()        ? Message(", against %1 without a purchase", {value(today->outcome)})
+                                                       : Message(", whereas today's cluster is then overloaded")}));
         if (terms_.seeksBest && !answer_.outcome.enough)
             lines.push_back(Message("The goal is missed: %1.", {missClause(answer_)}));
         if (terms_.seeksBest) return lines;

@@ -232,17 +232,27 @@ Message measuredJobSentence(const PlanResult& result) {
         if (workers == nullptr) return source;
         const double count = at("workload.workers", "workload.workers", settingNumber(*workers));
         const double longest = subject.file->of<MeasuredModel>().longest;
-        const Message tail(
-            "The times are assumed to be lognormal, so a high percentile may be longer: one input of the sample took %1.",
-            {formatDuration(longest)});
+        const Spec& service = std::get<Spec>(subject.file->workload);
+        const Message tail(service.find("times") != nullptr && service.find("spread") == nullptr
+                               ? Text("The times are drawn from the measured ones, of which the longest is %1; slower inputs "
+                                      "would lengthen a high percentile.")
+                               : Text("The times are assumed to be lognormal, so a high percentile may be longer or shorter: one "
+                                      "input of the sample took %1."),
+                           {formatDuration(longest)});
         return joinSentences({longest > 0 ? tail : Message(),
                               Message("An instance has %1 %plural{worker|workers}1.", {std::llround(count)}), source,
                               slowerServiceSentence(result, count)});
     }
     const double items = at("workload.items", "workload.images", static_cast<double>(itemsOfTasks(*subject.scenario->graph)));
-    return joinSentences({Message("The job has %1 %plural{item|items}3, and a node has %2 %plural{core|cores}2.",
-                                  {formatNumber(items, 15), std::llround(cores), std::llround(items)}),
-                          source});
+    const double memory =
+        quantityAt(result.answer().point, kClusterMemory, Dimension::memory,
+                   quantityAt(result.answer().point, "platform.memory", Dimension::memory, subject.cluster.memory));
+    const double fitting = subject.taskMemory > 0 ? std::floor(memory / subject.taskMemory) : 0;
+    return joinSentences(
+        {Message("The job has %1 %plural{item|items}3, and a node has %2 %plural{core|cores}2.",
+                 {formatNumber(items, 15), std::llround(cores), std::llround(items)}),
+         fitting >= 1 && fitting < cores ? Message("Its memory holds only %1 at once.", {std::llround(fitting)}) : Message(),
+         source});
 }
 
 Message assumedClusterSentence(const PlanSubject& subject) {
@@ -256,8 +266,7 @@ Message assumedClusterSentence(const PlanSubject& subject) {
             "assumed to take as long on any "
             "number.%select{%hint{ 'clusterloom analyze' tries other numbers of cores.}|}4",
             {formatDuration(record.time), record.cores, formatDuration(subject.makespan, 3, record.time),
-             subject.cluster.workersAreCores(),
-             ranges::any_of(subject.errorOfEnd.ratios, [](const RecordedRatio& each) { return each.ratio > 1; })});
+             subject.cluster.workersAreCores(), subject.errorOfEnd.lengthens()});
     if (subject.statesCluster) return {};
     return Message("Today's cluster is assumed to have %1 %plural{node|nodes}1, with %2 %plural{core|cores}2 in all.",
                    {subject.cluster.nodes, subject.cores});

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "core/base/ranges.h"
 #include "core/scenario/workload/contention.h"
 #include "sim/session/recorded_runs.h"
 
@@ -88,6 +89,10 @@ Prediction ModelError::predict(double simulated, double nodes) const {
     const double hidden = simulated < std::min(floors.ofLimits, replayed) ? std::min(recorded, 2 * value) : 0;
     return {value, std::min(most, std::max(sure, std::min({hopeful, (value + offset) / spread - offset}))),
             std::min(most, std::max({hopeful, hidden, (value + offset) * spread - offset}))};
+}
+
+bool ModelError::lengthens() const {
+    return ranges::any_of(ratios, [](const RecordedRatio& each) { return each.ratio > 1; });
 }
 
 ModelError errorOfRecords(const Scenario& scenario, const ReplayedRecord& record, double coresOfNode) {

@@ -42,6 +42,8 @@ struct ModelError {
     double growth = 1;      // of the factor, with each doubling from the nearest size of `ratios`
 
     [[nodiscard]] bool isKnown() const { return factor > 1; }
+    // Whether a record took longer than its replay, so that the plan's times are made longer.
+    [[nodiscard]] bool lengthens() const;
     // The geometric mean of the ratios, each weighted by 1 / doublings^2 from its size to this one, or what a record demands.
     [[nodiscard]] double correction(double simulated, double nodes) const;
     // The value whose part above `least` is multiplied.
