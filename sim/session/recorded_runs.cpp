@@ -13,6 +13,7 @@
 #include "core/base/units.h"
 #include "core/import/importer.h"
 #include "core/io/text/lines.h"
+#include "core/model/graph/graph_measures.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/variation.h"
 #include "core/scenario/workload/contention.h"
@@ -34,11 +35,23 @@ std::set<std::string_view> machinesOf(const ReplayedRecord& record) {
     return names;
 }
 
+// Whether tasks waited for the record's workers. If they did not, the most that ran at once only follow from the tasks' times.
+// Dependencies that are assumed from the starts alone would hide that waiting.
+bool mayLackWorkers(const ReplayedRecord& record) {
+    constexpr double kLeastDelay = 1.05;
+    const Scenario& scenario = *record.replay->scenario;
+    if (!scenario.report.replay || (scenario.report.assumesDependencies() && record.longestWait().second == 0)) return true;
+    const TaskGraph& graph = *scenario.graph;
+    const auto timeOf = [&](TaskId task) { return graph.work(task) / scenario.platform->node(NodeId(0)).speed; };
+    const double before = graph.releases().empty() ? 0 : std::ranges::min(graph.releases());
+    return record.replayed() - before > kLeastDelay * criticalPath(graph, timeOf, [](EdgeId) { return 0.0; }).length;
+}
+
 // Runs on the same several machines had one cluster, although chance may have kept more of its cores busy in one of them.
 bool haveOtherSizes(const std::vector<ReplayedRecord>& records) {
     const auto [fewest, most] = std::ranges::minmax(records, {}, &ReplayedRecord::cores);
     const std::set<std::string_view> machines = machinesOf(most);
-    return most.cores() >= kLeastGrowth * fewest.cores() &&
+    return most.cores() >= kLeastGrowth * fewest.cores() && mayLackWorkers(fewest) &&
            (machines.size() < 2 ||
             ranges::any_of(records, [&](const ReplayedRecord& each) { return machinesOf(each) != machines; }));
 }
@@ -91,16 +104,21 @@ Message ReplayedRecord::misfitSentence() const {
     return joinSentences({cause, replayed() < recorded() ? longestWaitSentence((recorded() - replayed()) / 2) : Message()});
 }
 
-Message ReplayedRecord::longestWaitSentence(double least) const {
+std::pair<TaskId, double> ReplayedRecord::longestWait() const {
     const Scenario& scenario = *replay->scenario;
-    if (scenario.recorded == nullptr) return {};
+    std::pair<TaskId, double> longest;
+    if (scenario.recorded == nullptr) return longest;
     const RecordedRun& run = *scenario.recorded;
-    TaskId task;
     for (std::size_t i = 0; i < std::min({run.submit.size(), run.start.size(), scenario.graph->taskCount()}); ++i)
-        if (const double wait = run.start[i] - run.submit[i]; wait > least) std::tie(task, least) = std::pair(TaskId(i), wait);
-    return task.valid() ? Message("The longest recorded wait is that of %1, which was queued for %2.",
-                                  {std::string(scenario.graph->name(task)), formatDuration(least)})
-                        : Message();
+        if (const double wait = run.start[i] - run.submit[i]; wait > longest.second) longest = {TaskId(i), wait};
+    return longest;
+}
+
+Message ReplayedRecord::longestWaitSentence(double least) const {
+    const auto [task, wait] = longestWait();
+    if (!task.valid() || wait <= least) return {};
+    return Message("The longest recorded wait is that of %1, which was queued for %2.",
+                   {std::string(replay->scenario->graph->name(task)), formatDuration(wait)});
 }
 
 Message misfitOfRecords(const Scenario& scenario, const ReplayedRecord& record) {

@@ -24,7 +24,9 @@ struct ReplayedRecord {
     [[nodiscard]] bool refutesReplay() const;
     // Empty unless the two differ by more than 10 %.
     [[nodiscard]] Message misfitSentence() const;
-    // Names the task that was queued longest. Empty unless that wait exceeds `least` s.
+    // The task that was queued longest, and for how many s; none() and 0 if the record has no waits.
+    [[nodiscard]] std::pair<TaskId, double> longestWait() const;
+    // Empty unless that wait exceeds `least` s.
     [[nodiscard]] Message longestWaitSentence(double least) const;
 };
 

@@ -133,14 +133,19 @@ static std::uint32_t runnersOfRun(const std::vector<PipelineTask>& tasks, const 
     };
     for (const double end : ends)
         if (!hasWithin(starts, end - resolution, end + kLongestHandover)) unusedEnds.insert(end);
-    std::vector<WeightedInterval> running, held;
+    std::vector<WeightedInterval> running, held, due;
+    std::size_t turns = 0;
     for (std::uint32_t task = 0; task < tasks.size(); ++task) {
         const TaskRecord record = draft.recordOf(task);
         const bool tookTurn = hasWithin(ends, record.start - kLongestHandover, record.start + resolution) &&
                               !hasWithin(unusedEnds, record.submit, record.start);
         running.push_back({record.start, record.earliestFinish(resolution)});
-        held.push_back({tookTurn ? record.start : std::fmin(record.submit, record.start), running.back().end});
+        due.push_back({std::fmin(record.submit, record.start), running.back().end});
+        held.push_back(tookTurn ? running.back() : due.back());
+        turns += tookTurn && record.start - record.submit > kLongestHandover ? 1 : 0;
     }
+    // Where each job has a runner of its own, a single turn is more likely chance than a limit.
+    if (runners.size() == tasks.size() && turns == 1) held = due;
     const std::uint64_t workers = std::min<std::uint64_t>(runners.size(), greatestOverlap(held).weight);
     return workers > greatestOverlap(running).weight ? static_cast<std::uint32_t>(workers) : 0;
 }

@@ -160,9 +160,9 @@ RunComparison compareRecords(std::span<const ReplayedRecord> records) {
     const double total = comparison.slowerTime - comparison.fasterTime;
     if (std::abs(total - gap.total) > 1e-6 * comparison.slowerTime)
         gap.parts.push_back({Text("time that the replays leave out"), total - gap.total});
-    const double leftOut = total - std::exchange(gap.total, total);
+    gap.total = total;
     comparison.changes = joinSentences(
-        {failedAttemptsSentence(slower, faster, total), 3 * leftOut > total ? slower.longestWaitSentence(leftOut / 2) : Message(),
+        {failedAttemptsSentence(slower, faster, total), slower.longestWaitSentence(faster.longestWait().second + total / 2),
          smallerPoolSentence(slower, faster), changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total),
          slowerInnerStepSentence(*slower.replay->scenario->report.replay, *faster.replay->scenario->report.replay, total),
          newStepsSentence(slower, faster), moreTasksSentence(slower, faster)});
