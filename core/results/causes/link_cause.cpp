@@ -33,6 +33,14 @@ LinkId bottleneckOf(const ScheduleFacts& worse, const ChainStep& step) {
     return slowest;
 }
 
+// The s by which transfers may delay the end. Without any, the busiest node would still have its work to do.
+double costOfTransfers(const ScheduleFacts& run) {
+    double busiest = 0;
+    for (std::size_t n = 0; n < run.nodes.size(); ++n)
+        if (run.platform.computes(NodeId(n))) busiest = std::max(busiest, run.busyTimeOf(NodeId(n)));
+    return std::min(run.split[PathPart::moving].seconds(), run.run.totals.lastCommit.seconds() - busiest);
+}
+
 // Its kind is none unless the step's inputs have mostly waited for the end of a cut or a partition.
 // An outage that holds the better run up about as long is no cause.
 GapCause causeInCut(const ScheduleFacts& worse, const ScheduleFacts& better, const ChainStep& step) {
@@ -62,7 +70,7 @@ GapCause causeInCut(const ScheduleFacts& worse, const ScheduleFacts& better, con
 }  // namespace
 
 Suspect suspectInLinks(const ScheduleFacts& worse, const ScheduleFacts& better) {
-    const double excess = (worse.split[PathPart::moving] - better.split[PathPart::moving]).seconds();
+    const double excess = costOfTransfers(worse) - costOfTransfers(better);
     if (!(excess > 0)) return {};
     const Platform& platform = worse.platform;
     // A wait that also delays the end of the better run, or for which a node idles there too, is no difference.
@@ -94,11 +102,7 @@ Suspect suspectInLinks(const ScheduleFacts& worse, const ScheduleFacts& better) 
         if (longerBy(step).seconds() > 1e-3 * step.moving.seconds() && (!isSlow || bottleneckOf(worse, step) == link))
             std::tie(count, moving) = std::pair(count + 1, moving + step.moving);
     }
-    // Without any wait, the busiest node would still have its work to do.
-    double busiest = 0;
-    for (std::size_t n = 0; n < worse.nodes.size(); ++n)
-        if (platform.computes(NodeId(n))) busiest = std::max(busiest, worse.busyTimeOf(NodeId(n)));
-    const double seconds = count > 0 ? std::min({excess, longer.seconds(), worse.run.totals.lastCommit.seconds() - busiest}) : 0;
+    const double seconds = count > 0 ? std::min(excess, longer.seconds()) : 0;
     if (GapCause cut = causeInCut(worse, better, longest); cut.kind != GapCause::Kind::none) return {seconds, std::move(cut)};
     return {seconds,
             {GapCause::Kind::slowLink,

@@ -146,7 +146,7 @@ private:
              wait != worse_.waits.end() && wait->begin < idle.end; ++wait) {
             const ScheduledTask &own = worse_.tasks[wait->task.index()], *other = otherRunOf(wait->task);
             if (other == nullptr) continue;
-            const Time begin = std::max(wait->begin, idle.begin);
+            const Time begin = std::max({wait->begin, idle.begin, worse_.earliestInputsAt(node, wait->task)});
             const double there =
                 worse_.secondsOf(wait->task) * worse_.platform.node(own.node).speed / worse_.platform.node(node).speed;
             sum += std::max(0.0, std::min({(std::min(wait->end, idle.end) - begin).seconds(),
@@ -190,7 +190,7 @@ private:
     [[nodiscard]] GapCause unusedNode() const {
         const NodeId last = worse_.chain.back().node;
         const double work = worse_.busyTimeOf(last);
-        if (3 * (worse_.run.totals.lastCommit.seconds() - work) > gap()) return {};
+        if (3 * (work - better_.run.totals.lastCommit.seconds()) < gap()) return {};
         double longest = gap() / 3;
         std::optional<std::pair<NodeId, Stretch>> found;
         for (std::size_t n = 0; n < worse_.nodes.size(); ++n) {

@@ -15,8 +15,22 @@ double overlapOf(const std::vector<Stretch>& ascending, const Stretch& with) {
     return sum;
 }
 
+Time ScheduleFacts::earliestInputsAt(NodeId node, TaskId task) const {
+    Time last = Time::zero();
+    for (const DataId data : graph.inputs(task))
+        if (const TaskId producer = graph.producer(data); producer.valid())
+            if (const ScheduledTask& made = tasks[producer.index()]; made.node.valid() && made.node != node)
+                if (const Time way = estimate.dataTime(data, made.node, node); !way.isNever())
+                    last = std::max(last, made.finish + way);
+    return last;
+}
+
 ScheduleFacts::ScheduleFacts(const RunFacts& facts)
-    : RunFacts(facts), chain(criticalChain(run)), path(dependencyChain(run)), nodes(platform.nodeCount()) {
+    : RunFacts(facts),
+      estimate(run.scenario->estimator()),
+      chain(criticalChain(run)),
+      path(dependencyChain(run)),
+      nodes(platform.nodeCount()) {
     Timeline timeline(graph, platform, *run.trace);
     timeline.update();
     const Time end = run.totals.lastCommit;

@@ -48,6 +48,9 @@ struct ScheduleFacts : RunFacts {
         return (task.start - task.ready - (task.fetchEnd - task.fetchBegin)).seconds();
     }
 
+    // When the task's inputs could have reached the node, had each been sent as soon as it was made.
+    [[nodiscard]] Time earliestInputsAt(NodeId node, TaskId task) const;
+
     // The same task in the other run. Null unless it has run in one piece in both.
     [[nodiscard]] const ScheduledTask* runIn(const RunFacts& other, TaskId id) const {
         const TaskId same = counterpart(id);
@@ -55,6 +58,7 @@ struct ScheduleFacts : RunFacts {
         return hasRun ? &other.tasks[same.index()] : nullptr;
     }
 
+    Estimator estimate;
     std::vector<ChainStep> chain, path;  // through cores and inputs, and through inputs alone
     PathSplit split;                     // of `chain`
     SlowdownLoss slowdown;

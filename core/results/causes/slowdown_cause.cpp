@@ -62,6 +62,9 @@ void takeSlowdowns(ScheduleFacts& facts) {
         double paused = add(step.node, moves, moved, true);
         if (paused == 0 && i > 0) paused = add(facts.chain[i - 1].node, moves, moved, true);
         add(step.node, moved, step.begin, true);
+        // A transfer that began early has had time to spare until the task was ready.
+        if (const ScheduledTask& own = facts.tasks[step.task.index()]; step.end == own.finish)
+            loss.seconds = std::min(loss.seconds, before + (own.start - own.ready).seconds());
         add(step.node, step.begin, step.end, false);
         if (loss.seconds > before) loss.tasks.insert(step.task);
         if (loss.ofWorst > worstBefore) loss.task = step.task;

@@ -103,7 +103,8 @@ NodeId PlanExecutor::chooseNode(TaskId task, Time now) {
     log->moment(now);
     log->recovered(Decision{
         task, node, 0, static_cast<double>(allocator_.planOrder(task)),
-        Message("after a failure, in the order of the plan: the live node where it would finish first, behind what waits there"),
+        Message("after a failure, in the order of the plan: the live node where it would finish first, behind what waits there; "
+                "inputs that do not exist yet are left out, and a running task counts with its whole time"),
         kEftScore, std::move(compared)});
     return node;
 }
