@@ -136,8 +136,14 @@ std::string titleOfAxis(const SweepPlan& plan, const Axis& axis) {
 }
 
 // Five differences of the same sign have a probability of 2 / 32. With ties, the normal approximation may still give a smaller p.
+// The least two-sided p of n pairs is 2 / 2^n, and Holm's correction multiplies it by the number of tests.
+std::size_t leastValuesToDiffer(const CurvePoint& point) {
+    return static_cast<std::size_t>(
+        std::ceil(std::log2(40.0 * static_cast<double>(std::max<std::size_t>(1, point.pairs.size())))));
+}
+
 bool hasTooFewValuesToDiffer(const CurvePoint& point) {
-    return point.friedman && point.bySeed.front().size() < 6 &&
+    return point.friedman && point.bySeed.front().size() < leastValuesToDiffer(point) &&
            ranges::none_of(point.pairs, [](const SchedulerPair& pair) { return pair.holmP <= 0.05; });
 }
 
@@ -153,8 +159,9 @@ Message methodOfTests(const SweepPlan& plan, const MetricCurves& curves) {
     if (ranges::any_of(curves.points, [](const CurvePoint& point) { return point.friedman.has_value(); }))
         method +=
             Message(" A star marks a difference from the best of the row (Wilcoxon signed-rank test, Holm's correction, 5 %).");
-    if (ranges::any_of(curves.points, hasTooFewValuesToDiffer))
-        method += Message(" With fewer than six inputs or seeds in a row, Wilcoxon's test cannot show a difference.");
+    if (const auto point = ranges::find_if(curves.points, hasTooFewValuesToDiffer); point != curves.points.end())
+        method += Message(" With fewer than %1 inputs or seeds in a row, Wilcoxon's test cannot show a difference.",
+                          {leastValuesToDiffer(*point)});
     if (ranges::any_of(curves.points, [](const CurvePoint& point) { return !point.friedman; }))
         method += Message(" Tests need several seeds that change the scenario.");
     return method;
