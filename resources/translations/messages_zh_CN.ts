@@ -42,8 +42,8 @@
   <translation>%2 的 %1 与该接收操作的%select{组|标签}3不同。</translation></message>
 <message><source> The last row takes the %1 inputs as its sample.</source>
   <translation>最后一行以这 %1 个输入为样本。</translation></message>
-<message><source> With fewer than six inputs or seeds in a row, Wilcoxon's test cannot show a difference.</source>
-  <translation>一行的输入或种子少于六个时，Wilcoxon 检验无法显示差异。</translation></message>
+<message><source> With fewer than %1 inputs or seeds in a row, Wilcoxon's test cannot show a difference.</source>
+  <translation> 一行中的输入或种子少于 %1 个时，Wilcoxon 检验无法显示出差异。</translation></message>
 <message><source> and %1 are paused for lack of memory, such as %2 with %3 that it cannot spill</source>
   <translation>，%1 个因内存不足而暂停，如 %2，它有 %3 无法溢写</translation></message>
 <message><source> and %1 jitter</source>
@@ -3500,6 +3500,8 @@
   <translation>第二个种子给出相同的结果，因此没有再尝试其他种子。</translation></message>
 <message><source>A speculative attempt of %task starts on %node: no regular task of its stage takes that slot, and it has not run there.</source>
   <translation>%task 的推测尝试在 %node 上启动：同阶段没有常规任务要用该槽位，它也没在那里运行过。</translation></message>
+<message><source>A task that fails or straggles is a bundle of about %1 items, not one item; 'max-partitions' sets the number of tasks.</source>
+  <translation>失败或掉队的任务是一批约 %1 个条目，而不是单个条目；'max-partitions' 设定任务数。</translation></message>
 <message><source>A test took longer than %1.</source>
   <translation>有一项测试用时超过 %1。</translation></message>
 <message><source>A thread classifies the images of a batch one after another, so batching saves less than on a GPU.</source>
@@ -3508,6 +3510,8 @@
   <translation>一个线程计算请求 %named 的一个步骤。</translation></message>
 <message><source>A thread sleeps for a step of request %named.</source>
   <translation>一个线程为请求 %named 的一个步骤休眠。</translation></message>
+<message><source>A wait lasts until a task's last start, so it includes the attempts that failed.</source>
+  <translation>等待时间算到任务最后一次开始为止，因此包含失败的尝试。</translation></message>
 <message><source>A worker has fewer than two answers per class, too few for Dawid–Skene: trust the other methods more.</source>
   <translation>每名标注员在每个类别上平均不到两个回答，对 Dawid–Skene 来说太少：其他方法更可信。</translation></message>
 <message><source>ANY launches</source>
@@ -4776,8 +4780,8 @@
   <translation>请至少写出两组节点，例如 n0, n1 | n2, n3。</translation></message>
 <message><source>Name: </source>
   <translation>姓名：</translation></message>
-<message><source>Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone or together%select{|; another scheduler may help}1.</source>
-  <translation>四倍的节点、十倍的带宽、两倍的速度或消除随机故障，无论单独还是合用都不够%select{|；换一个调度器也许有帮助}1。</translation></message>
+<message><source>Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of all failures is enough, alone or together%select{|; another scheduler may help}1.</source>
+  <translation>四倍的节点、十倍的带宽、两倍的速度或消除所有故障，无论单独还是合用都不够%select{|；换一个调度器也许有帮助}1。</translation></message>
 <message><source>Neither more nor less of %1 is better; the least is ranked first.</source>
   <translation>%1 无所谓越大或越小越好；最小的排在最前。</translation></message>
 <message><source>Network</source>
@@ -8080,8 +8084,8 @@
   <translation>%2 故障后，%1 重新开始的时刻为 %3</translation></message>
 <message><source>after %plural{|%1 times }1percentile %2 of the measured durations</source>
   <translation>用时达到实测用时第 %2 百分位数的 %1 倍后</translation></message>
-<message><source>after a failure, in the order of the plan: the live node where it would finish first, behind what waits there</source>
-  <translation>故障之后，按方案中的次序，放到能最早完成它的在线节点，排在那里等待的任务之后</translation></message>
+<message><source>after a failure, in the order of the plan: the live node where it would finish first, behind what waits there; inputs that do not exist yet are left out, and a running task counts with its whole time</source>
+  <translation>故障之后，按计划的顺序：排在该处等待的任务之后，能最早完成的存活节点；尚不存在的输入不计在内，正在运行的任务按其全部时间计</translation></message>
 <message><source>after combining</source>
   <translation>合并后</translation></message>
 <message><source>after the last byte of the shuffle</source>

@@ -169,7 +169,7 @@ private:
         if (isJobSource(source, file_.system.has_value())) return loadJob(source, seed, place + "workload");
         Spec spec = std::get<Spec>(source);
         if (&source == &file_.workload && fitsPartitionsToCores(file_) && file_.modelRevision > ModelRevision::version110)
-            spec = withPartitionsFor(std::move(spec), scenario_.platform->totalCores());
+            spec = withPartitionsFor(std::move(spec), *scenario_.platform);
         Result<TaskGraph> graph = drawsForPlatform(spec) ? buildForPlatform(spec, seed, *scenario_.platform)
                                                          : buildWorkload(spec, seed, file_.begins.value_or(WallTime{}).plus(at));
         if (!graph) return failureAt(place + "workload", graph.error().message());

@@ -96,12 +96,18 @@ bool fitsPartitionsToCores(const ScenarioFile& file) {
     return workload != nullptr && workload->find("max-partitions") != nullptr && !file.of<MeasuredModel>().work.empty();
 }
 
-Spec withPartitionsFor(Spec job, std::uint32_t cores) {
-    const auto numberAt = [&](const char* key) {
-        const Result<double> number = parseQuantity(job.find(key) != nullptr ? *job.find(key) : "", Dimension::number);
+Spec withPartitionsFor(Spec job, const Platform& platform) {
+    const auto numberAt = [&](const char* key, Dimension dimension = Dimension::number) {
+        const Result<double> number = parseQuantity(job.find(key) != nullptr ? *job.find(key) : "", dimension);
         return number ? *number : 0;
     };
     const double most = numberAt("max-partitions"), items = std::max(numberAt("items"), numberAt("images"));
+    const double memory = numberAt("memory", Dimension::memory);
+    double cores = 0;
+    for (std::size_t n = 0; n < platform.nodeCount(); ++n) {
+        const NodeInfo& node = platform.node(NodeId(n));
+        cores += std::min<double>(node.cores, memory > 0 && node.memory > 0 ? std::floor(node.memory / memory) : HUGE_VAL);
+    }
     if (most >= 1 && items > most && cores > 0)
         job.set("max-partitions", exactNumber(std::min<double>(std::max(1.0, std::floor(most / cores)) * cores, kMostTasks)));
     return job;

@@ -47,7 +47,8 @@ bool hasMeasuredTimes(const ScenarioFile& file);
 // Whether the workload is a measured job that states `max-partitions`.
 bool fitsPartitionsToCores(const ScenarioFile& file);
 // Such a job with as many partitions as keep all cores busy to its end. It stays if each of its items has a partition.
-Spec withPartitionsFor(Spec job, std::uint32_t cores);
+// Cores that a node's memory leaves idle do not count.
+Spec withPartitionsFor(Spec job, const Platform& platform);
 
 // What a plan must say of the model or the command that the scenario names: where it was measured, or that it plays no part. May
 // be empty. `speed` and `cores` are those of a planned node.

@@ -69,6 +69,9 @@ std::vector<Setting> takeRateOfRequest(PlanRequest& request, const ScenarioFile&
         std::vector<Setting> settings = feature.settingsOfRate(sized, rate->second);
         if (settings.empty()) continue;
         std::vector<std::string>& words = request.input.overrides.settings;
+        // A new workload brings its own system, so a stated one must follow it.
+        if (std::string& system = request.input.overrides.system; !file.system && !system.empty())
+            settings.push_back({"system", std::exchange(system, {})});
         for (auto place = words.begin(); const Setting& each : settings)
             place = words.insert(place, each.path + "=" + each.value) + 1;
         request.serving.erase(rate);

@@ -14,6 +14,7 @@
 #include "core/results/trace/metrics/bounds.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/managed_nodes.h"
+#include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "core/workloads/generator.h"
@@ -236,6 +237,7 @@ RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject) {
     }
     if (const Time area = areaTime(*scenario.graph, *scenario.platform); !area.isNever()) bounds.work = area.seconds();
     if (mayOverloadLink(measures, subject)) bounds.link = mostLoadedLink(measures.run());
+    if (!subject.isSteadyLoad) bounds.work = std::max(bounds.work, resourceBound(*scenario.graph, *scenario.platform).seconds);
     if (!subject.isSteadyLoad || measures.run().totals.commits < scenario.graph->taskCount()) return bounds;
     const double period = periodToKeepUp(measures, subject);
     const std::vector<ArrivalProcess> arrivals = lastingArrivalsOf(scenario);
@@ -258,6 +260,12 @@ RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject) {
         share = std::min(share, filled);
     }
     bounds.coreLoad *= slowdownIn(measures.run()) / share;
+    // Work that is lost again and again belongs to the load.
+    if (const FailurePlan& failures = scenario.file.failures;
+        !arrivals.empty() && !(failures.random.empty() && failures.spot.empty() && failures.taskErrors.empty()) &&
+        measures.metrics().busySeconds > 0)
+        bounds.coreLoad *=
+            1 + (measures.metrics().wastedSeconds - measures.metrics().stoppedSeconds) / measures.metrics().busySeconds;
     if (period > 0) bounds.linkLoad = bounds.link.seconds / period;
     return bounds;
 }
@@ -316,16 +324,19 @@ LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal
     // would.
     const ArrivalProcess& first = arrivals.front();
     const bool isBrief = 2 * static_cast<double>(subject.tasks) * first.gap < kRunTimes * first.work / subject.cluster.speed;
-    if (hasOneSource(scenario.file) && isServedInOrder(scenario, first) && (isBrief || isErlangQueue(scenario)) &&
-        first.burstiness == 1 && first.cycle == 0 && scenario.file.failures == FailurePlan{} && !scenario.file.autoscaling.rule &&
-        ranges::all_of(goals, hasFormula))
+    const bool mayBeReclaimed = scenario.tariff != nullptr && scenario.tariff->prices &&
+                                ranges::count(scenario.tariff->prices->nodes, PriceTerms::spot, &NodePrice::terms) > 0;
+    if (!mayBeReclaimed && hasOneSource(scenario.file) && isServedInOrder(scenario, first) &&
+        (isBrief || isErlangQueue(scenario)) && first.burstiness == 1 && first.cycle == 0 &&
+        scenario.file.failures == FailurePlan{} && !scenario.file.autoscaling.rule && ranges::all_of(goals, hasFormula))
         return {};
     double rate = 0, span = 0;
     for (const ArrivalProcess& jobs : arrivals) {
         rate += 1 / jobs.gap;
         span = std::max({span, kCycles * jobs.cycle, kRunTimes * jobs.work / subject.cluster.speed});
     }
-    LongerSample sample{{}, std::clamp(span, kLeastJobs / rate, kMostJobs / rate), 0};
+    // A purchase tries many mixes, each under several seeds.
+    LongerSample sample{{}, std::clamp(span, (mayBeReclaimed && isBrief ? 0 : kLeastJobs) / rate, kMostJobs / rate), 0};
     forEachWorkloadSource(scenario.file, [&](const WorkloadSource& source, const std::string& place) {
         const auto* generator = std::get_if<Spec>(&source);
         const std::optional<ArrivalProcess> jobs = generator != nullptr ? arrivalsOfGenerator(*generator) : std::nullopt;

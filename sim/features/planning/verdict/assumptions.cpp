@@ -235,6 +235,8 @@ std::vector<LiftedCause> remediesOf(const PlanResult& result) {
     const auto liftsMaximum = [&](const Axis& axis) {
         return axis.path == "autoscaler.max" && settingNumber(axis.values.back()) >= largest;
     };
+    PlanPoint withoutFailures = scaled(kClusterMttf, Dimension::time, 0);
+    if (!subject.file->failures.empty()) withoutFailures.push_back({"failures", "{}"});
     std::vector<LiftedCause> remedies{
         {LimitKind::rules,
          hasRules ? PlanPoint{{"users", "[]"}, {"queues", "[]"}, {"accounts", "[]"}, {"qos", "[]"}} : PlanPoint()},
@@ -243,7 +245,7 @@ std::vector<LiftedCause> remediesOf(const PlanResult& result) {
                                     : PlanPoint()},
         {LimitKind::nodes, {{kClusterNodes, settingText(std::min(kMaxTimesTheSize * largest, 100'000.0))}}},
         {LimitKind::links, scaled(kClusterBandwidth, Dimension::bandwidth, 10)},
-        {LimitKind::failures, scaled(kClusterMttf, Dimension::time, 0)},
+        {LimitKind::failures, withoutFailures},
         {LimitKind::speed, scaled(kClusterSpeed, Dimension::speed, 2)}};
     ranges::erase_if(remedies, [](const LiftedCause& each) { return each.changes.empty(); });
     return remedies;
@@ -296,6 +298,9 @@ PlanLimit findPlanLimit(const PlanResult& result, PlanRunner& runner) {
             alone.lifted = withFewestNodes(
                 alone.lifted, question.variesOnlyNodes() ? std::max(nearest.nodes, largestTooSmall(result)) : nearest.nodes, runs,
                 runner);
+        // Failures may make the nearest size one that is too small even without them.
+        if (!alone.lifted.enough && each.kind == LimitKind::failures && question.variesOnlyNodes())
+            alone = tried({{each.kind, changedPoint(result.outcomes.back().point, each.changes)}});
         if (alone.lifted.enough) return alone;
         if (each.kind == LimitKind::nodes && missesOnlyCost(question, alone.lifted)) return {LimitKind::budget};
         // Faster nodes would get round a limit and a shortage of nodes alike, and so hide both.

@@ -207,9 +207,13 @@ private:
                 if (const auto known = outcomes_.find({option.mix, terms_.growth.factorAfter(each)}); known != outcomes_.end())
                     option.curve[each] = known->second.cause.empty() ? known->second.value.value : HUGE_VAL;
         }
-        if (const int month = made_.answer().missedFrom.value_or(0); month > 0 && !terms_.seeksBest)
-            made_.missedIfFaster =
-                std::min(month, missedFrom(made_.answer().mix, terms_.growth.halfAsFastAgain(), &MixOutcome::enough));
+        const int month = made_.answer().missedFrom.value_or(0);
+        if (month == 0 || terms_.seeksBest) return;
+        // Random runs may miss at a load below one that the answer is said to bear.
+        const Growth faster = terms_.growth.halfAsFastAgain();
+        int sooner = missedFrom(made_.answer().mix, faster, &MixOutcome::enough);
+        while (sooner < month && faster.factorAfter(sooner) <= terms_.growth.factorAfter(month - 1)) ++sooner;
+        made_.missedIfFaster = std::min(month, sooner);
     }
 
     const PurchaseTerms& terms_;

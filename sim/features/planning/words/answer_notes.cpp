@@ -57,6 +57,17 @@ Message changedFailuresSentence(const PlanSubject& subject, const PlanOutcome& c
                      : Message(kLostFailures, {lost, count(stated)});
 }
 
+constexpr Text kWaitUntilLastStart("A wait lasts until a task's last start, so it includes the attempts that failed.");
+
+bool countsLostAttemptsAsWait(const PlanQuestion& question) {
+    const FailurePlan& failures = question.subject->file->failures;
+    return question.subject->scenario->system == nullptr &&
+           !(failures.crashes.empty() && failures.random.empty() && failures.spot.empty() && failures.taskErrors.empty()) &&
+           ranges::any_of(question.goals, [](const PlanGoal& goal) {
+               return goal.measure.name.contains("(wait)") || goal.measure.name == "meanWait";
+           });
+}
+
 // The longest chain rules out the deadline, but is no bound on all runs, because its tasks are drawn at random.
 bool isChainOfOneSeed(const PlanResult& result) {
     const PlanQuestion& question = result.question;
@@ -228,6 +239,7 @@ Messages notesOnAnswer(const PlanResult& result) {
         notes.emplace_back(kNeverRepaired);
     if (ranges::any_of(question.settings, [](const Setting& each) { return each.path.ends_with("workload.tasks"); }))
         notes.push_back(Message("More jobs were drawn than in a plain run, so that the queue settles."));
+    if (countsLostAttemptsAsWait(question)) notes.emplace_back(kWaitUntilLastStart);
     if (mayOverlookDroppedTasks(question))
         notes.push_back(
             Message("Times leave out the requests of devices that have left or run out of battery; add the goal 'dropped < 1' to "
@@ -239,7 +251,7 @@ Messages notesOnAnswer(const PlanResult& result) {
 bool mayChangeDecision(const Message& note, const PlanResult& result) {
     return note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) || note.is(kNeverRepaired) ||
            note.is(kKeepsFirstNodes) || note.is(kPriceOfNode) || note.is(kInstancesNotSought) || note.is(kRecordedUtilisation) ||
-           note.is(kIdleCores) || (note.is(kFewerNotTried) && result.isCutShort);
+           note.is(kIdleCores) || note.is(kWaitUntilLastStart) || (note.is(kFewerNotTried) && result.isCutShort);
 }
 
 }  // namespace loom

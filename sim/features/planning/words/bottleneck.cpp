@@ -159,7 +159,8 @@ Message boundSentence(const PlanQuestion& question, const PlanOutcome& cell, std
     const PlanMeasure& measure = question.goals[goal].measure;
     if (cell.isOverloaded) return Message("In the long run, %1.", {overloadClause(cell)});
     if (!cell.goals[goal].isByFormula) return {};
-    if ((measure.isEnd() || measure.isCost()) && cell.bounds.link.name.empty())
+    // The bytes of one link explain only a time that is near their own.
+    if ((measure.isEnd() || measure.isCost()) && 2 * cell.bounds.link.seconds < cell.bounds.sharedTime)
         return Message("Transfers share their links in these runs, because that delays the job.");
     if (measure.isEnd() || measure.isCost())
         return Message("The simulation is faster than its links allow: %1.", {transferClause(cell.bounds.link)});
@@ -242,7 +243,7 @@ Message limitSentence(const PlanResult& result, const PlanLimit& limit) {
         ranges::any_of(question.goals, [&](const PlanGoal& goal) { return goal.endsBefore(question.subject->longestChain); }))
         return chainSentence(question);
     return Message(
-        "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of random failures is enough, alone "
+        "Neither four times the nodes, ten times the bandwidth, twice the speed nor the end of all failures is enough, alone "
         "or together%select{|; another scheduler may help}1.",
         {question.subject->scenario->system == nullptr});
 }

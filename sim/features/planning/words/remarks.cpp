@@ -247,12 +247,18 @@ Message measuredJobSentence(const PlanResult& result) {
     const double memory =
         quantityAt(result.answer().point, kClusterMemory, Dimension::memory,
                    quantityAt(result.answer().point, "platform.memory", Dimension::memory, subject.cluster.memory));
+    const FailurePlan& failures = subject.file->failures;
+    const bool failsInBundles =
+        items > static_cast<double>(subject.tasks) && !(failures.taskErrors.empty() && failures.stragglers.empty());
+    const Message bundles(
+        "A task that fails or straggles is a bundle of about %1 items, not one item; 'max-partitions' sets the number of tasks.",
+        {formatNumber(std::round(items / static_cast<double>(subject.tasks)), 15)});
     const double fitting = subject.taskMemory > 0 ? std::floor(memory / subject.taskMemory) : 0;
     return joinSentences(
         {Message("The job has %1 %plural{item|items}3, and a node has %2 %plural{core|cores}2.",
                  {formatNumber(items, 15), std::llround(cores), std::llround(items)}),
          fitting >= 1 && fitting < cores ? Message("Its memory holds only %1 at once.", {std::llround(fitting)}) : Message(),
-         source});
+         failsInBundles ? bundles : Message(), source});
 }
 
 Message assumedClusterSentence(const PlanSubject& subject) {
