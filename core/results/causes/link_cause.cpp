@@ -112,4 +112,28 @@ Suspect suspectInLinks(const ScheduleFacts& worse, const ScheduleFacts& better) 
              longest.node, longest.moved - longest.moving, longest.moved, longest.task}};
 }
 
+// The transfer may be no longer than in the better run, but begin later: it comes from a later parent, or is not sent ahead.
+GapCause causeInLateData(const ScheduleFacts& worse, const ScheduleFacts& better) {
+    double longest = (worse.run.totals.lastCommit - better.run.totals.lastCommit).seconds() / 3;
+    GapCause cause;
+    for (const ChainStep& step : worse.path) {
+        const ScheduledTask &own = worse.tasks[step.task.index()], *other = worse.runIn(better, step.task);
+        if (other == nullptr || own.fetchEnd != own.start || own.start <= other->start || worse.repeated.contains(step.task))
+            continue;
+        const double delay = std::min((own.start - other->start).seconds(),
+                                      (own.fetchEnd - own.fetchBegin).seconds() - (other->start - other->ready).seconds());
+        if (delay <= longest) continue;
+        longest = delay;
+        cause = {
+            GapCause::Kind::slowLink,
+            Message("%1 runs on %2, where its data arrive at %3", {worse.nameOf(step.task), worse.platform.node(own.node).name,
+                                                                   insteadOf(own.start.seconds(), other->fetchEnd.seconds())}),
+            own.node,
+            own.fetchBegin,
+            own.start,
+            step.task};
+    }
+    return cause;
+}
+
 }  // namespace loom::causes

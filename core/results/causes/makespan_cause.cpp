@@ -38,7 +38,8 @@ public:
         if (200 * gap() < worse_.run.totals.lastCommit.seconds() && kLeastShare * main.seconds > gap()) return {};
         if (main.seconds >= kLeastShare * gap()) return unmasked(main.cause);
         if (const Suspect last = longerTasks(true); last.seconds >= kLeastShare * gap()) return unmasked(last.cause);
-        for (const GapCause& cause : {causeInCores(worse_, better_), unusedNode(), causeInOrder(worse_, better_)})
+        for (const GapCause& cause :
+             {causeInCores(worse_, better_), unusedNode(), causeInOrder(worse_, better_), causeInLateData(worse_, better_)})
             if (cause.kind != Kind::none) return cause;
         return main.seconds > 0 ? main.cause : GapCause();
     }
@@ -122,9 +123,10 @@ private:
         const bool isOneCrash = outage != outages.end() && ranges::all_of(worse_.lost, [&](const Bar& bar) {
                                     return bar.node == longest.node && bar.begin <= outage->begin;
                                 });
-        // Where both runs lose as much work, they differ in how soon it is done again.
+        // Where both runs repeat the task, they differ in how soon they do.
         if (const ScheduledTask* other = otherRunOf(longest.task), &own = worse_.tasks[longest.task.index()];
-            lost <= 0 && isOneCrash && other != nullptr && other->start < own.start &&
+            isOneCrash && other != nullptr && other->start < own.start &&
+            (lost <= 0 || 2 * (own.start - other->start).seconds() >= gap()) &&
             better_.repeated.contains(worse_.counterpart(longest.task)))
             return {all,
                     {Kind::lostWork,

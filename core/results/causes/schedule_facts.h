@@ -78,6 +78,8 @@ struct Suspect {
 
 // In link_cause.cpp.
 Suspect suspectInLinks(const ScheduleFacts& worse, const ScheduleFacts& better);
+// Its kind is none unless a task of the critical path waits longer for its data after it is ready.
+GapCause causeInLateData(const ScheduleFacts& worse, const ScheduleFacts& better);
 
 // In order_cause.cpp. Its kind is none unless a task of the critical path waits longer.
 GapCause causeInOrder(const ScheduleFacts& worse, const ScheduleFacts& better);

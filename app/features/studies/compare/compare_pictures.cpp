@@ -173,8 +173,8 @@ void drawCurves(picture::Drawing& out, const Message& title, const SchedulerCurv
     lines.isGrey = title.empty() && lines.hasMarkers;  // on the page, colours stand for nodes or kinds of task
     for (std::size_t i = 0; lines.isGrey && i < lines.curves.size(); ++i) lines.curves[i].series = i;
     drawLineLegend(out, room, lines);
-    if (!chart.note.empty())
-        drawShortened(out, room.takeBottom(1.2 * out.lineHeight()), out.say(chart.note), {picture::Ink::muted});
+    for (const Message& note : chart.notes)
+        drawShortened(out, room.takeBottom(1.2 * out.lineHeight()), out.say(note), {picture::Ink::muted});
     if (chart.metric.unit == MeasureUnit::seconds) lines.typicalTime = chart.metric.typical;
     drawLineChart(out, room, lines, [&](double value) { return chart.metric.text(value); });
 }

@@ -27,7 +27,7 @@ std::vector<picture::Rect> drawGap(picture::Drawing& out, const Message& title, 
 
 struct SchedulerCurves : LineChart {
     RankMetric metric{};
-    Message note{};  // below the chart; may be empty
+    Messages notes{};  // below the chart; may be empty
 };
 void drawCurves(picture::Drawing& out, const Message& title, const SchedulerCurves& chart);
 

@@ -65,7 +65,8 @@ std::map<double, ScenarioFile> variantsAlong(const Scenario& scenario, CurveAxis
         if (axis == CurveAxis::load && (hasScalableArrivals(scenario) || whatIfLimits(file).costWhy == WhatIfLimits::Why::works))
             add(1 + place / 4.0, "×" + formatNumber(1 + place / 4.0), {});
     }
-    chart.note = joinSentences({moved, keptNodesSentence(kept)});
+    chart.notes = {moved, keptNodesSentence(kept)};
+    std::erase_if(chart.notes, [](const Message& note) { return note.empty(); });
     return variants;
 }
 
@@ -93,7 +94,7 @@ void showCurves(DrawnChart& chart, const QString& title, const QString& axis, co
                    {{{CurvePanel::tr("Scheduler")}, {axis}, values},
                     static_cast<int>(cells.size()),
                     [cells](int row) { return cells[row]; }},
-                   curves.note.empty() ? 6.6 : 7.8);
+                   6.6 + 1.2 * static_cast<double>(curves.notes.size()));
 }
 
 }  // namespace
