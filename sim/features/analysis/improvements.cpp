@@ -91,8 +91,10 @@ std::vector<Improvement> possibleChanges(const RunAnalysis& analysis) {
     if (analysis.limit == Bottleneck::arrivals) return changes;
     // HEFT also keeps tasks near their data, but only a workflow system could follow its plan.
     const char* order = scenario.graph->dataCount() > 0 ? "heft" : "priority-queue";
-    changes.push_back({Message("Start the longest %select{chains|tasks}1 first%select{ (%2)|}3",
-                               {scenario.graph->edgeCount() == 0, order, scenario.file.scheduler.name == order}),
+    changes.push_back({scenario.graph->dataCount() > 0 && scenario.file.scheduler.name != order
+                           ? Message("Plan the order and the nodes in advance (%1)", {order})
+                           : Message("Start the longest %select{chains|tasks}1 first%select{ (%2)|}3",
+                                     {scenario.graph->edgeCount() == 0, order, scenario.file.scheduler.name == order}),
                        {{"scheduler", order}}});
     // The tool of a recorded run has no other scheduler. These are the rivals of the page Compare.
     constexpr std::size_t kMostTasksForAll = 300, kMostTasksForUsual = 5000;

@@ -16,6 +16,7 @@
 #include "core/scenario/cluster/cluster_settings.h"
 #include "core/scenario/cluster/kept_nodes.h"
 #include "core/scenario/cluster/measured_cluster.h"
+#include "core/scenario/cluster/node_kinds.h"
 #include "core/scenario/input_kind.h"
 #include "core/scenario/workload/contention.h"
 #include "sim/features/analysis/improvements.h"
@@ -134,6 +135,8 @@ public:
         double demand =
             std::max(coresOfAllTasks(*analysis_.run), analysis_.record ? coresOfAllTasks(*analysis_.record->replay) : 0);
         if (!analysis_.run->scenario->file.failures.empty()) demand *= 4;  // a share of the nodes may fail at every size
+        // Larger sizes copy unequal nodes in turn, so only a part of them are of the fastest kind.
+        if (nodeKindsOf(*analysis_.run->scenario->platform, true).size() > 1) demand *= own;
         const auto most = static_cast<std::uint32_t>(std::min<double>(demand, std::clamp(8 * own, kManyWorkers, kMostWorkers)));
         tried_[own] = analysis_.own;
         std::set<std::uint32_t> shown{own};

@@ -63,6 +63,28 @@ Message slowerInnerStepSentence(const RecordedReplay& slower, const RecordedRepl
                    {names.second, shortStepName(names.first), formatDuration(times[0], 3, times[1]), formatDuration(times[1])});
 }
 
+// A step that is split into fewer tasks, such as shards, has longer ones although nothing has become slower.
+Message fewerTasksSentence(const ReplayedRecord& slower, const ReplayedRecord& faster, double gap) {
+    struct Step {
+        double tasks = 0, time = 0;  // s in all
+    };
+    std::map<std::string_view, std::array<Step, 2>> steps;  // in the faster and in the slower run
+    for (const ReplayedRecord* record : {&faster, &slower}) {
+        const Scenario& run = *record->replay->scenario;
+        for (TaskId task(0); task.index() < run.graph->taskCount(); ++task.value) {
+            Step& step = steps[run.graph->kindName(run.graph->kind(task))][record == &slower ? 1 : 0];
+            ++step.tasks;
+            step.time += run.graph->work(task) / run.platform->node(NodeId(0)).speed;
+        }
+    }
+    for (const auto& [name, both] : steps)
+        if (const auto& [before, after] = both; after.tasks > 0 && after.tasks < before.tasks && after.time < 1.1 * before.time &&
+                                                2 * (after.time / after.tasks - before.time / before.tasks) > gap)
+            return Message("%1 splits %2 into %3 %plural{task|tasks}3 instead of %4, so each is longer.",
+                           {slower.name, shortStepName(name), std::llround(after.tasks), std::llround(before.tasks)});
+    return {};
+}
+
 // The number of the pool's tasks that another run has too.
 std::size_t tasksOfPoolIn(const RecordedPool& pool, const TaskGraph& own, const TaskGraph& other) {
     std::set<std::uint32_t> tasks;
@@ -161,10 +183,13 @@ RunComparison compareRecords(std::span<const ReplayedRecord> records) {
     if (std::abs(total - gap.total) > 1e-6 * comparison.slowerTime)
         gap.parts.push_back({Text("time that the replays leave out"), total - gap.total});
     gap.total = total;
+    const Message fewer = fewerTasksSentence(slower, faster, total);
     comparison.changes = joinSentences(
         {failedAttemptsSentence(slower, faster, total), slower.longestWaitSentence(faster.longestWait().second + total / 2),
          smallerPoolSentence(slower, faster), changedStepSentence(*slower.replay->scenario, *faster.replay->scenario, total),
-         slowerInnerStepSentence(*slower.replay->scenario->report.replay, *faster.replay->scenario->report.replay, total),
+         fewer.empty()
+             ? slowerInnerStepSentence(*slower.replay->scenario->report.replay, *faster.replay->scenario->report.replay, total)
+             : fewer,
          newStepsSentence(slower, faster), moreTasksSentence(slower, faster)});
     for (const ReplayedRecord* record : {&slower, &faster})
         if (!(record->recorded() > 0))

@@ -92,7 +92,9 @@ Result<ScenarioPtr> withFurtherRuns(const ScenarioPtr& given, std::span<const st
                                          input.overrides, caller, host.progress());
     if (!joined) return joined.error();
     if (joined->contention.empty()) {
-        host.warn(Message("--also is not used: all runs kept about as many workers busy; 'clusterloom analyze' compares them"));
+        host.warn(
+            Message("--also is not used: the runs had about as many workers, or no task waited for one; 'clusterloom analyze' "
+                    "compares them"));
         return given;
     }
     input.name = joined->input.path;

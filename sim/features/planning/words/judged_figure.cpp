@@ -104,7 +104,7 @@ Message recordSentence(const PlanQuestion& question, const PlanOutcome& cell) {
     const bool isLengthened = !question.subject->misfit.empty() && question.subject->errorOfEnd.lengthens();
     return joinSentences(
         {changedLogSentence(question), question.subject->misfit,
-         isLengthened ? Text("The plan's times are corrected by that ratio.") : Message(),
+         isLengthened ? Text("The plan's times are longer by that ratio, and at least by that difference.") : Message(),
          isBestCase(question, cell) && question.subject->scenario->report.replay
              ? Text("Tasks may slow each other; a second run on another number of workers would tell%hint{ (--also)}.")
              : Message()});
