@@ -1526,6 +1526,8 @@
   <translation>%1 从 %3 起在 %2 上运行</translation></message>
 <message><source>%1 runs on %2 from %3 s to %4 s.</source>
   <translation>%1 从 %3 s 到 %4 s 在 %2 上运行。</translation></message>
+<message><source>%1 runs on %2, where its data arrive at %3</source>
+  <translation>%1 在 %2 上运行，它的数据到达那里的时间是 %3</translation></message>
 <message><source>%1 runs on the slower node %3, taking %4</source>
   <translation>%1 在较慢的节点 %3 上运行，用时 %4</translation></message>
 <message><source>%1 s</source>
@@ -1542,6 +1544,8 @@
   <translation>%1 设为 %2</translation></message>
 <message><source>%1 shed</source>
   <translation>%1 个因过载被拒绝</translation></message>
+<message><source>%1 splits %2 into %3 %plural{task|tasks}3 instead of %4, so each is longer.</source>
+  <translation>%1 把 %2 分成 %3 %plural{个任务|个任务}3而不是 %4 个，因此每个都更长。</translation></message>
 <message><source>%1 spread over racks</source>
   <translation>%1，分散到各机架</translation></message>
 <message><source>%1 stands where JSON has %2</source>
@@ -3220,8 +3224,8 @@
   <translation>--%1 需要 --figure</translation></message>
 <message><source>--%1: %2</source>
   <translation>--%1：%2</translation></message>
-<message><source>--also is not used: all runs kept about as many workers busy; 'clusterloom analyze' compares them</source>
-  <translation>未使用 --also：各次运行中忙碌的工作节点数大致相同；“clusterloom analyze”可比较它们</translation></message>
+<message><source>--also is not used: the runs had about as many workers, or no task waited for one; 'clusterloom analyze' compares them</source>
+  <translation>未使用 --also：这些运行的工作者数大致相同，或没有任务等待过工作者；'clusterloom analyze' 可比较它们</translation></message>
 <message><source>--assume runtime=%1: the file states no runtime at all; give it in seconds</source>
   <translation>--assume runtime=%1：文件中没有写明任何运行时间；请以秒为单位给出</translation></message>
 <message><source>--assume sizeFactor: %1 bytes become more than 2^64</source>
@@ -3464,6 +3468,8 @@
   <translation>假定新节点为系统预留的资源与现有节点已知的一样多，并有相同的标签和污点。</translation></message>
 <message><source>A new worker process is ready on %node, which now has %1.</source>
   <translation>%node 上新的工作进程已就绪，现共有 %1 个。</translation></message>
+<message><source>A node costs the same here whatever its cores, which favours large ones%hint{; --prices gives each size its price}.</source>
+  <translation>这里无论节点有多少核，价格都相同，这对大节点有利%hint{；--prices 可为每种规格定价}。</translation></message>
 <message><source>A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2</source>
   <translation>每个节点有 %1 个核心%select{。|，这是最宽的任务所需要的。}2</translation></message>
 <message><source>A node has %1 cores, as in the record.</source>
@@ -5138,6 +5144,8 @@
   <translation>放置组 %other 已就绪：全部 %1 个资源束已完成提交。</translation></message>
 <message><source>Placement group %other is removed, and with it all that runs in it.</source>
   <translation>放置组 %other 被移除，其中运行的一切随之终止。</translation></message>
+<message><source>Plan the order and the nodes in advance (%1)</source>
+  <translation>预先规划顺序和节点（%1）</translation></message>
 <message><source>Platform</source>
   <translation>平台</translation></message>
 <message><source>Play</source><comment>player</comment>
@@ -6216,8 +6224,8 @@
   <translation>该规划依赖 `%1`，但此命令不包含这项设置。</translation></message>
 <message><source>The plan's figure holds in %1 % of %2, and this is %select{a typical|the worst}3 one.</source>
   <translation>规划的数值在 %1% 的 %2 中成立，而这是其中%select{典型|最差}3的一次。</translation></message>
-<message><source>The plan's times are corrected by that ratio.</source>
-  <translation>规划中的时间已按该比例校正。</translation></message>
+<message><source>The plan's times are longer by that ratio, and at least by that difference.</source>
+  <translation>规划中的时间按该比例加长，且至少加长该差值。</translation></message>
 <message><source>The pods request %1, without DaemonSets%select{| and the pods that fit on no node}2. The plan counts requests, not usage.</source>
   <translation>Pod 共请求 %1，不含 DaemonSet%select{| 和任何节点都放不下的 Pod}2。规划按资源请求计算，而不是实际用量。</translation></message>
 <message><source>The pods that operators create for %1 custom %plural{resource|resources}1 are not counted</source>
@@ -6522,8 +6530,8 @@
   <translation>修复时间没有影响，因为没有节点会随机故障。</translation></message>
 <message><source>The times are assumed to be lognormal, so a high percentile may be longer or shorter: one input of the sample took %1.</source>
   <translation>假定时间服从对数正态分布，因此高百分位数可能更长或更短：样本中有一个输入用了 %1。</translation></message>
-<message><source>The times are drawn from the measured ones, of which the longest is %1; slower inputs would lengthen a high percentile.</source>
-  <translation>时间从实测值中抽取，其中最长的是 %1；更慢的输入会使高百分位数变长。</translation></message>
+<message><source>The times are drawn from the measured ones, so rare slower inputs would lengthen a high percentile.</source>
+  <translation>时间从实测值中抽取，因此少见的更慢输入会使高百分位数变长。</translation></message>
 <message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads.</source>
   <translation>时间是 %1 处理 %2 张图像的时间，在 %3 上测得。一个 %4 的核心代表它的一个线程。</translation></message>
 <message><source>The times below are simulated%hint{; 'clusterloom plan' starts from the recorded waits}.</source>

@@ -73,6 +73,10 @@ public:
         const PlanOutcome& cell = cells_[nearest];
         if (cell.unfinished < cell.runs && !cell.isOverloaded && !subject_.isCostly() && !subject_.isLongLog())
             bisectBelow(nearest);
+        // Where transfers slow a job down, the fewest nodes that can do its work may be the fastest.
+        if (more_.empty() && question_.growsSizes && question_.limitsEnd() && !question_.keepsTodaysNodes() &&
+            !subject_.isCostly() && subject_.scenario->graph->dataCount() > 0 && leastByBounds(cell) < sizes_.front())
+            add(std::ceil(std::max(fewest(), leastByBounds(cell)) / step_) * step_);
         return more_;
     }
 
@@ -193,6 +197,8 @@ private:
         const double paid = 0.99 * leader.nodes * leader.length;
         const double cheaper = leader.nodes * leader.bounds.work < paid ? paid / std::max(subject_.longestChain, 1e-9) : 0;
         if (leader.fixed) fill(leastByBounds(leader), std::max<double>(leader.nodes, std::min(cheaper, subject_.roomyNodes)));
+        // A single wave may end before a failure.
+        if (leader.fixed && !subject_.file->failures.empty()) fill(subject_.roomyNodes, std::min(cheaper, subject_.roomyNodes));
     }
 
     // Adds the sizes of one job from `first` on, as far as they are affordable.

@@ -7,6 +7,7 @@
 #include "core/io/text/text_escape.h"
 #include "sim/extension/sim_feature.h"
 #include "sim/features/planning/search/added_nodes.h"
+#include "sim/features/planning/subject/bounds.h"
 
 namespace loom {
 namespace {
@@ -204,6 +205,8 @@ PlanPoint pointOfMix(const PlanQuestion& question, const Mix& mix, double demand
     }
     for (std::size_t i = 0; i < reclaims.size(); ++i)
         point.push_back({"failures.spot." + std::to_string(subject.file->failures.spot.size() + i), reclaims[i]});
+    if (!reclaims.empty() && longerSampleOf(subject, question.goals).settings.empty())
+        point.append_range(longerSampleOf(subject, question.goals, true).settings);
     const bool keeps = terms.keepsToday || !isOrdered;
     point.push_back({kClusterNodes, settingText(added + (keeps ? subject.cluster.nodes : 0))});
     const bool areAllAlike = terms.offers.size() == 1 && terms.offers[0].isCopy && subject.cluster.nodeStep == 1;

@@ -14,7 +14,6 @@
 #include "core/results/trace/metrics/bounds.h"
 #include "core/scenario/json_paths.h"
 #include "core/scenario/managed_nodes.h"
-#include "core/scenario/operations/billing_tariff.h"
 #include "core/scenario/workload/workload_sources.h"
 #include "core/systems/system.h"
 #include "core/workloads/generator.h"
@@ -310,7 +309,7 @@ bool isErlangQueue(const Scenario& scenario) {
            SteadyQueue(jobs, scenario.platform->node(NodeId(0)).speed, kAnyLoad).isExponential();
 }
 
-LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals) {
+LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals, bool isReclaimed) {
     constexpr double kLeastJobs = 10'000, kMostJobs = 200'000, kRunTimes = 50, kCycles = 2;
     const Scenario& scenario = *subject.scenario;
     const std::vector<ArrivalProcess> arrivals = lastingArrivalsOf(scenario);
@@ -324,11 +323,9 @@ LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal
     // would.
     const ArrivalProcess& first = arrivals.front();
     const bool isBrief = 2 * static_cast<double>(subject.tasks) * first.gap < kRunTimes * first.work / subject.cluster.speed;
-    const bool mayBeReclaimed = scenario.tariff != nullptr && scenario.tariff->prices &&
-                                ranges::count(scenario.tariff->prices->nodes, PriceTerms::spot, &NodePrice::terms) > 0;
-    if (!mayBeReclaimed && hasOneSource(scenario.file) && isServedInOrder(scenario, first) &&
-        (isBrief || isErlangQueue(scenario)) && first.burstiness == 1 && first.cycle == 0 &&
-        scenario.file.failures == FailurePlan{} && !scenario.file.autoscaling.rule && ranges::all_of(goals, hasFormula))
+    if (!isReclaimed && hasOneSource(scenario.file) && isServedInOrder(scenario, first) && (isBrief || isErlangQueue(scenario)) &&
+        first.burstiness == 1 && first.cycle == 0 && scenario.file.failures == FailurePlan{} && !scenario.file.autoscaling.rule &&
+        ranges::all_of(goals, hasFormula))
         return {};
     double rate = 0, span = 0;
     for (const ArrivalProcess& jobs : arrivals) {
@@ -336,7 +333,7 @@ LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal
         span = std::max({span, kCycles * jobs.cycle, kRunTimes * jobs.work / subject.cluster.speed});
     }
     // A purchase tries many mixes, each under several seeds.
-    LongerSample sample{{}, std::clamp(span, (mayBeReclaimed && isBrief ? 0 : kLeastJobs) / rate, kMostJobs / rate), 0};
+    LongerSample sample{{}, std::clamp(span, (isReclaimed && isBrief ? 0 : kLeastJobs) / rate, kMostJobs / rate), 0};
     forEachWorkloadSource(scenario.file, [&](const WorkloadSource& source, const std::string& place) {
         const auto* generator = std::get_if<Spec>(&source);
         const std::optional<ArrivalProcess> jobs = generator != nullptr ? arrivalsOfGenerator(*generator) : std::nullopt;

@@ -50,7 +50,8 @@ struct LongerSample {
     PlanPoint settings;         // empty: the sample stays
     double span = 0, jobs = 0;  // s of arrivals, and the jobs of the settings
 };
-LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals);
+// `isReclaimed`: the configuration adds spot nodes, of which the formulas know nothing.
+LongerSample longerSampleOf(const PlanSubject& subject, std::span<const PlanGoal> goals, bool isReclaimed = false);
 
 // The number of nodes on which every task can start as soon as it is ready. Tasks count if they are marked, or if none is.
 double nodesWithRoom(const Scenario& scenario, const ClusterMeasures& cluster, bool isMixed,

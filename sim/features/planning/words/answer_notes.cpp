@@ -57,6 +57,8 @@ Message changedFailuresSentence(const PlanSubject& subject, const PlanOutcome& c
                      : Message(kLostFailures, {lost, count(stated)});
 }
 
+constexpr Text kOnePriceForAllNodes(
+    "A node costs the same here whatever its cores, which favours large ones%hint{; --prices gives each size its price}.");
 constexpr Text kWaitUntilLastStart("A wait lasts until a task's last start, so it includes the attempts that failed.");
 
 bool countsLostAttemptsAsWait(const PlanQuestion& question) {
@@ -212,8 +214,11 @@ Messages notesOnAnswer(const PlanResult& result) {
     if (const auto cores = ranges::find(question.settings, kClusterCores, &Setting::path); cores != question.settings.end())
         notes.push_back(Message("A node has %1 %plural{core|cores}1%select{.|, which the widest task needs.}2",
                                 {cores->value, settingNumber(cores->value) == subject.leastCores}));
-    if (subject.scenario->report.replay && question.price > 0 && !question.byPrices && !question.currency.empty() &&
-        coresAt(subject, answer.point) > 1)
+    const auto variesCores = [](const Axis& axis) { return axis.path == kClusterCores || axis.path == "platform.cores"; };
+    if (!question.byPrices && question.objective && question.objective->isCost() && ranges::any_of(question.axes, variesCores))
+        notes.emplace_back(kOnePriceForAllNodes);
+    else if (subject.scenario->report.replay && question.price > 0 && !question.byPrices && !question.currency.empty() &&
+             coresAt(subject, answer.point) > 1)
         notes.push_back({kPriceOfNode, {formatNumber(coresAt(subject, answer.point))}});
     const auto namesExample = [](const Setting& each) { return each.path == "prices" && each.value.starts_with("example:"); };
     if (question.byPrices && (usesExamples(*subject.scenario) || ranges::any_of(answer.point, namesExample)))
@@ -251,7 +256,8 @@ Messages notesOnAnswer(const PlanResult& result) {
 bool mayChangeDecision(const Message& note, const PlanResult& result) {
     return note.is(kLostFailures) || note.is(kFewRunsAffordable) || note.is(kMoreNotTried) || note.is(kNeverRepaired) ||
            note.is(kKeepsFirstNodes) || note.is(kPriceOfNode) || note.is(kInstancesNotSought) || note.is(kRecordedUtilisation) ||
-           note.is(kIdleCores) || note.is(kWaitUntilLastStart) || (note.is(kFewerNotTried) && result.isCutShort);
+           note.is(kIdleCores) || note.is(kOnePriceForAllNodes) || note.is(kWaitUntilLastStart) ||
+           (note.is(kFewerNotTried) && result.isCutShort);
 }
 
 }  // namespace loom

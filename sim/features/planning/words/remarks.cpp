@@ -115,7 +115,7 @@ Message slowerServiceSentence(const PlanResult& result, double workers) {
     const double error = errorOfMeanTime(file);
     if (rate == nullptr || !time || error == 0 || !answer.enough) return {};
     const double needed = std::floor(quantityAt(answer.point, "workload.rate", Dimension::number, settingNumber(*rate)) * *time *
-                                     (1 + error) / workers) +
+                                     (1 + error) * file.of<MeasuredModel>().speed / speedOfAnswer(result) / workers) +
                           1;
     return needed > answer.nodes
                ? Message("If it is that much longer, it takes %1 instances to keep up at all.", {std::llround(needed)})
@@ -233,12 +233,13 @@ Message measuredJobSentence(const PlanResult& result) {
         const double count = at("workload.workers", "workload.workers", settingNumber(*workers));
         const double longest = subject.file->of<MeasuredModel>().longest;
         const Spec& service = std::get<Spec>(subject.file->workload);
-        const Message tail(service.find("times") != nullptr && service.find("spread") == nullptr
-                               ? Text("The times are drawn from the measured ones, of which the longest is %1; slower inputs "
-                                      "would lengthen a high percentile.")
-                               : Text("The times are assumed to be lognormal, so a high percentile may be longer or shorter: one "
-                                      "input of the sample took %1."),
-                           {formatDuration(longest)});
+        const Message tail =
+            service.find("times") != nullptr && service.find("spread") == nullptr
+                ? Message("The times are drawn from the measured ones, so rare slower inputs would lengthen a high percentile.")
+                : Message(
+                      "The times are assumed to be lognormal, so a high percentile may be longer or shorter: one input of the "
+                      "sample took %1.",
+                      {formatDuration(longest)});
         return joinSentences({longest > 0 ? tail : Message(),
                               Message("An instance has %1 %plural{worker|workers}1.", {std::llround(count)}), source,
                               slowerServiceSentence(result, count)});
