@@ -6531,7 +6531,7 @@
 <message><source>The times are assumed to be lognormal, so a high percentile may be longer or shorter: one input of the sample took %1.</source>
   <translation>假定时间服从对数正态分布，因此高百分位数可能更长或更短：样本中有一个输入用了 %1。</translation></message>
 <message><source>The times are drawn from the measured ones, so rare slower inputs would lengthen a high percentile.</source>
-  <translation>时间从实测值中抽取，因此少见的更慢输入会使高百分位数变长。</translation></message>
+  <translation>时间从实测值中随机选取，因此少见的更慢输入会使高百分位数变长。</translation></message>
 <message><source>The times are those of %1 on %2 %plural{image|images}2, measured on %3. A core of %4 stands for one of its threads.</source>
   <translation>时间是 %1 处理 %2 张图像的时间，在 %3 上测得。一个 %4 的核心代表它的一个线程。</translation></message>
 <message><source>The times below are simulated%hint{; 'clusterloom plan' starts from the recorded waits}.</source>
@@ -8093,7 +8093,7 @@
 <message><source>after %plural{|%1 times }1percentile %2 of the measured durations</source>
   <translation>用时达到实测用时第 %2 百分位数的 %1 倍后</translation></message>
 <message><source>after a failure, in the order of the plan: the live node where it would finish first, behind what waits there; inputs that do not exist yet are left out, and a running task counts with its whole time</source>
-  <translation>故障之后，按计划的顺序：排在该处等待的任务之后，能最早完成的存活节点；尚不存在的输入不计在内，正在运行的任务按其全部时间计</translation></message>
+  <translation>故障之后，按调度方案的顺序：排在该处等待的任务之后，能最早完成的存活节点；尚不存在的输入不计在内，正在运行的任务按其全部时间计</translation></message>
 <message><source>after combining</source>
   <translation>合并后</translation></message>
 <message><source>after the last byte of the shuffle</source>
@@ -18094,6 +18094,8 @@
   <translation>容许故障次数</translation></message>
 <message><source>allowed-failures: deaths of its workers that a task survives</source>
   <translation>allowed-failures：一个任务可以经历多少次工作进程死亡</translation></message>
+<message><source>alone</source><comment>parameter</comment>
+  <translation>单独运行时的比例</translation></message>
 <message><source>alpha</source><comment>parameter</comment>
   <translation>随机程度</translation></message>
 <message><source>always the mean</source>
@@ -19616,6 +19618,8 @@
   <translation>代替正确率：每道题恰有这么多模型答对，其余模型的答案互不相同</translation></message>
 <message><source>in place of partitions: one for each image, up to this many</source>
   <translation>代替 partitions：每张图像一个分区，最多这么多个</translation></message>
+<message><source>in place of spread: equally likely times in any unit, which are scaled to the mean; 0.9*3;5 has 0.9 three times</source>
+  <translation>代替 spread：等可能的若干时间，单位任意，会按平均值缩放；0.9*3;5 表示 0.9 出现三次</translation></message>
 <message><source>in place of steps: the tokens to train on, such as 15T</source>
   <translation>代替步数：用于训练的词元数，如 15T</translation></message>
 <message><source>in place of time and spread: the median of a lognormal time</source>
@@ -22298,6 +22302,8 @@
   <translation>串行总时间，其中计算部分除以 p</translation></message>
 <message><source>the server that a client asks; local is that of its own node, if any</source>
   <translation>客户端请求哪台服务器；local 表示优先请求本节点的服务器</translation></message>
+<message><source>the share of that time which a request computes if no other does on its instance; not in a real run</source>
+  <translation>实例上没有其他请求在计算时，一个请求的计算时间占该时间的比例；实际运行中不适用</translation></message>
 <message><source>the share of the links' bandwidth that a reduction in switches reaches</source>
   <translation>交换机内归约能达到的链路带宽比例</translation></message>
 <message><source>the shorter of the plans of min-min and max-min</source>

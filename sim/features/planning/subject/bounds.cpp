@@ -259,12 +259,6 @@ RunBounds boundsOf(const RunMeasures& measures, const PlanSubject& subject) {
         share = std::min(share, filled);
     }
     bounds.coreLoad *= slowdownIn(measures.run()) / share;
-    // Work that is lost again and again belongs to the load.
-    if (const FailurePlan& failures = scenario.file.failures;
-        !arrivals.empty() && !(failures.random.empty() && failures.spot.empty() && failures.taskErrors.empty()) &&
-        measures.metrics().busySeconds > 0)
-        bounds.coreLoad *=
-            1 + (measures.metrics().wastedSeconds - measures.metrics().stoppedSeconds) / measures.metrics().busySeconds;
     if (period > 0) bounds.linkLoad = bounds.link.seconds / period;
     return bounds;
 }
