@@ -173,8 +173,8 @@ void addNotesOnSearch(const PlanResult& result, Messages& notes) {
         if (result.along(result.chosen, axis, 0) == result.chosen && answer.nodes > leastNodesFor(subject, cores))
             notes.emplace_back(kFewerNotTried);
     }
-    const auto setsInstances = [](const Axis& axis) { return isPathOfSize(axis.path) || axis.path.ends_with("instances"); };
-    if (countsInstances(subject) && answer.enough && !question.axes.empty() && ranges::none_of(question.axes, setsInstances))
+    const auto setsInstances = [](const Axis& axis) { return axis.path.ends_with("instances"); };
+    if (countsInstances(subject) && answer.enough && !question.axes.empty() && question.sizeAxis() == nullptr && ranges::none_of(question.axes, setsInstances))
         notes.emplace_back(kInstancesNotSought);
     // The search doubles the fastest size unless that would pass its limit.
     if (const PlanOutcome& largest = result.outcomes.back();
