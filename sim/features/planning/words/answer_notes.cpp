@@ -174,7 +174,8 @@ void addNotesOnSearch(const PlanResult& result, Messages& notes) {
             notes.emplace_back(kFewerNotTried);
     }
     const auto setsInstances = [](const Axis& axis) { return axis.path.ends_with("instances"); };
-    if (countsInstances(subject) && answer.enough && !question.axes.empty() && question.sizeAxis() == nullptr && ranges::none_of(question.axes, setsInstances))
+    if (countsInstances(subject) && answer.enough && !question.axes.empty() && question.sizeAxis() == nullptr &&
+        ranges::none_of(question.axes, setsInstances))
         notes.emplace_back(kInstancesNotSought);
     // The search doubles the fastest size unless that would pass its limit.
     if (const PlanOutcome& largest = result.outcomes.back();

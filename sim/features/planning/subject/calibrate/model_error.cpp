@@ -47,7 +47,8 @@ double ModelError::correction(double simulated, double nodes) const {
         weights += weight;
         if (each.nodes >= nodes && (above == nullptr || each.nodes < above->nodes)) above = &each;
     }
-    const double byRecord = above != nullptr && above->simulated > 0 ? above->recorded / std::max(simulated, above->simulated) : 0;
+    const double byRecord =
+        above != nullptr && above->simulated > 0 ? above->recorded / std::max(simulated, above->simulated) : 0;
     // What a single record took beyond its replay was spent in a queue or the like, which faster tasks do not shorten.
     const RecordedRatio* only = ratios.size() == 1 && ratios.front().ratio > 1 && simulated > 0 ? &ratios.front() : nullptr;
     const double withQueue = only != nullptr ? 1 + (only->recorded - only->simulated) / simulated : 0;
